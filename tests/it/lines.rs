@@ -13,9 +13,9 @@ use serde_json::{Value, json};
 const BRANCH_CHECK: Duration = seconds(15);
 
 /// A folder that is the household's bucket.
-struct Place(PathBuf);
+struct BackupFolder(PathBuf);
 
-impl Place {
+impl BackupFolder {
     fn made(path: PathBuf) -> Self {
         fs::create_dir(&path).unwrap();
         Self(path)
@@ -83,7 +83,7 @@ fn all_is_there(client: &Client) {
 #[test]
 fn a_partitioned_survivor_has_its_own_branch_in_the_bucket() {
     let dir = tempfile::tempdir().unwrap();
-    let place = Place::made(dir.path().join("nas"));
+    let place = BackupFolder::made(dir.path().join("nas"));
     let first = Household::found();
     let alone = first.serve_with(place.set());
     import(&first, 4);
@@ -177,7 +177,7 @@ fn edit(home: &Household, text: &str) -> Ran {
 #[test]
 fn a_ledger_that_diverges_from_the_restored_one_is_reported() {
     let dir = tempfile::tempdir().unwrap();
-    let place = Place::made(dir.path().join("nas"));
+    let place = BackupFolder::made(dir.path().join("nas"));
     let home = Household::found();
     import(&home, 3);
     let old = home.serve_with(place.set());
@@ -232,7 +232,7 @@ fn a_ledger_that_diverges_from_the_restored_one_is_reported() {
 #[test]
 fn only_one_of_two_devices_restored_from_the_same_bucket_continues() {
     let dir = tempfile::tempdir().unwrap();
-    let place = Place::made(dir.path().join("nas"));
+    let place = BackupFolder::made(dir.path().join("nas"));
     let home = Household::found();
     import(&home, 3);
     let node = home.serve_with(place.set());
@@ -298,7 +298,7 @@ fn only_one_of_two_devices_restored_from_the_same_bucket_continues() {
 #[test]
 fn ledger_data_lost_from_the_bucket_is_reported_and_uploaded_again() {
     let dir = tempfile::tempdir().unwrap();
-    let place = Place::made(dir.path().join("nas"));
+    let place = BackupFolder::made(dir.path().join("nas"));
     let home = Household::found();
     import(&home, 3);
     let key = home.recovery_key();

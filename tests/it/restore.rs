@@ -17,12 +17,12 @@ use serde_json::{Value, json};
 
 /// Where a household keeps its bucket, and with which variables.
 #[derive(Clone)]
-struct Place {
+struct BackupAddress {
     url: String,
     variables: Vec<(String, String)>,
 }
 
-impl Place {
+impl BackupAddress {
     fn folder(path: &Path) -> Self {
         fs::create_dir(path).unwrap();
         Self {
@@ -117,7 +117,7 @@ pub(crate) fn with_checksum(mut bytes: Vec<u8>) -> Vec<u8> {
     bytes
 }
 
-fn restore(to: &Household, place: &Place, key: &Path) -> Ran {
+fn restore(to: &Household, place: &BackupAddress, key: &Path) -> Ran {
     let args = ["restore", &place.url, "--device", "New", "--json", "--key"];
     let mut command = to.command(args);
     ran(command.arg(key).envs(place.variables.clone()))
@@ -141,7 +141,7 @@ fn is_whole(home: &Household, photos: u64, expected: &Value) {
     assert_eq!(client.get("/api/v1/search").json()["total"], photos);
 }
 
-fn comes_back(place: &Place) {
+fn comes_back(place: &BackupAddress) {
     const PHOTOS: u32 = 12;
     let home = Household::found();
     import(&home, PHOTOS);
@@ -171,7 +171,7 @@ fn comes_back(place: &Place) {
 
 /// The first thing that is written on a restored device begins an epoch, of which it is the only
 /// member; and the bucket takes that in.
-fn goes_on(new: &Household, place: &Place, photos: u32) {
+fn goes_on(new: &Household, place: &BackupAddress, photos: u32) {
     // The bucket is asked first whether another device has.
     let args = ["edit", "rating:0", "--rating", "5", "--json"];
     let mut edit = new.command(args);
@@ -200,7 +200,7 @@ fn goes_on(new: &Household, place: &Place, photos: u32) {
 fn purged_photos_are_not_restored() {
     let dir = tempfile::tempdir().unwrap();
     let folder = dir.path().join("bucket");
-    let place = Place::folder(&folder);
+    let place = BackupAddress::folder(&folder);
     let home = Household::found();
     import(&home, 5);
     let node = home.serve_with(place.set());
@@ -232,8 +232,8 @@ fn purged_photos_are_not_restored() {
 #[test]
 fn a_household_is_restored_from_only_its_bucket_and_key() {
     let dir = tempfile::tempdir().unwrap();
-    comes_back(&Place::folder(&dir.path().join("plain")));
-    comes_back(&Place::folder(&dir.path().join("sealed")).encrypted());
+    comes_back(&BackupAddress::folder(&dir.path().join("plain")));
+    comes_back(&BackupAddress::folder(&dir.path().join("sealed")).encrypted());
     assert!(dir.path().join("sealed/encrypted").exists());
     assert!(!dir.path().join("sealed/ledger").exists());
 }
@@ -242,8 +242,8 @@ fn a_household_is_restored_from_only_its_bucket_and_key() {
 fn restoring_from_a_moved_backup_reports_the_configured_address() {
     let dir = tempfile::tempdir().unwrap();
     let [old, moved] = ["old", "moved"].map(|name| dir.path().join(name));
-    let place = Place::folder(&old);
-    let new_place = Place::folder(&moved);
+    let place = BackupAddress::folder(&old);
+    let new_place = BackupAddress::folder(&moved);
     let home = Household::found();
     import(&home, 1);
     home.run(["household", "--bucket", &place.url]).succeeded();
@@ -267,8 +267,8 @@ fn system_a_household_is_restored_from_a_cloud() {
     for cloud in [Cloud::Azure, Cloud::S3] {
         let emulator = Emulator::start(cloud);
         let places = [
-            Place::emulated(&emulator, "home"),
-            Place::emulated(&emulator, "sealed").encrypted(),
+            BackupAddress::emulated(&emulator, "home"),
+            BackupAddress::emulated(&emulator, "sealed").encrypted(),
         ];
         harness::combined(&places, cloud == Cloud::S3).for_each(comes_back);
     }
@@ -289,7 +289,7 @@ fn segments(folder: &Path) -> Vec<PathBuf> {
 fn two_devices_upload_one_ledger_to_the_bucket() {
     let dir = tempfile::tempdir().unwrap();
     let folder = dir.path().join("nas");
-    let place = Place::folder(&folder);
+    let place = BackupAddress::folder(&folder);
     let first = Household::found();
     let alone = first.serve_with(place.set());
     let second = first.joined("Laptop");
@@ -323,7 +323,7 @@ fn two_devices_upload_one_ledger_to_the_bucket() {
 #[test]
 fn an_isolated_device_fetches_the_uploads_of_another_device_from_the_bucket() {
     let dir = tempfile::tempdir().unwrap();
-    let place = Place::folder(&dir.path().join("nas"));
+    let place = BackupAddress::folder(&dir.path().join("nas"));
     let first = Household::found();
     let node = first.serve_with(place.set());
     import(&first, 3);
@@ -366,7 +366,7 @@ fn after_an_outage_the_bucket_catches_up_and_an_idle_household_writes_nothing() 
     let dir = tempfile::tempdir().unwrap();
     let folder = dir.path().join("nas");
     let away = dir.path().join("away");
-    let place = Place::folder(&folder);
+    let place = BackupAddress::folder(&folder);
     let home = Household::found();
     let node = home.serve_with(place.set());
     let client = node.client();
@@ -400,7 +400,7 @@ fn after_an_outage_the_bucket_catches_up_and_an_idle_household_writes_nothing() 
 fn another_household_in_the_bucket_is_reported() {
     let dir = tempfile::tempdir().unwrap();
     let folder = dir.path().join("nas");
-    let place = Place::folder(&folder);
+    let place = BackupAddress::folder(&folder);
     let home = Household::found();
     let node = home.serve_with(place.set());
     all_is_there(&node.client());

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use crate::promises::Photo;
 use crate::step::{Kind, PlannedStep, choose};
-use crate::world::{Card, Device, Place, World, is_good, sha256, until};
+use crate::world::{Card, CopyLocation, Device, World, is_good, sha256, until};
 
 /// Photos of one import by path.
 const CARD_PHOTOS: usize = 4;
@@ -511,7 +511,7 @@ impl World {
 
     /// A good copy of a photo is damaged, the length staying the same, where there is another.
     pub fn damage(&mut self, step: &PlannedStep) -> Option<String> {
-        let spare = |photo: &Photo| -> Vec<Place> {
+        let spare = |photo: &Photo| -> Vec<CopyLocation> {
             let places = self.copies(photo).into_iter();
             places
                 .filter(|&place| self.has_another(photo, place))
@@ -522,8 +522,8 @@ impl World {
         let place = places[usize::try_from(step.roll % places.len() as u64).expect("a place")];
         self.spoil(photo, place);
         let whose = match place {
-            Place::Device(number) => &self.devices[self.at(number)].name,
-            Place::Backup => "the backup",
+            CopyLocation::Device(number) => &self.devices[self.at(number)].name,
+            CopyLocation::Backup => "the backup",
         };
         Some(format!(
             "{} is damaged in {whose}",
@@ -532,18 +532,18 @@ impl World {
     }
 
     /// Damages a good copy; where that is.
-    fn spoil(&mut self, photo: usize, place: Place) -> PathBuf {
+    fn spoil(&mut self, photo: usize, place: CopyLocation) -> PathBuf {
         let damaged = &self.photos[photo];
         let path = match place {
-            Place::Device(number) => self.devices[self.at(number)].home.blob(&damaged.id),
-            Place::Backup => self.in_backup(damaged).expect("a good copy"),
+            CopyLocation::Device(number) => self.devices[self.at(number)].home.blob(&damaged.id),
+            CopyLocation::Backup => self.in_backup(damaged).expect("a good copy"),
         };
         flip(&path);
-        if let Place::Device(number) = place {
+        if let CopyLocation::Device(number) = place {
             let id = self.devices[self.at(number)].id.clone();
             self.photos[photo].spoiled_on.insert(id);
         }
-        self.photos[photo].spoiled_in_backup |= place == Place::Backup;
+        self.photos[photo].spoiled_in_backup |= place == CopyLocation::Backup;
         path
     }
 }

@@ -10,7 +10,7 @@ use tempfile::TempDir;
 
 use crate::devices::copy;
 use crate::promises::Photo;
-use crate::world::{Place, World, is_good, text, until};
+use crate::world::{CopyLocation, World, is_good, text, until};
 
 /// Edits, each with the id of its photo first.
 pub type Edits = BTreeSet<(String, String)>;
@@ -80,11 +80,11 @@ impl World {
         let devices = self
             .devices
             .iter()
-            .filter(|one| places.contains(&Place::Device(one.number)));
+            .filter(|one| places.contains(&CopyLocation::Device(one.number)));
         holders.extend(devices.map(|one| one.id.clone()));
         photo.was_purged
             || photo.spoiled_in_backup
-            || places.contains(&Place::Backup)
+            || places.contains(&CopyLocation::Backup)
             || holders.len() > 1
     }
 

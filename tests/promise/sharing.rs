@@ -63,13 +63,13 @@ struct Picture {
     /// Whether the family has purged it, and has not imported it since.
     is_purged: bool,
     /// Where the last thing that a person did has left it.
-    place: Place,
+    place: Visibility,
     /// Whether an undo has taken its import back. Its next copy then counts as new.
     is_import_undone: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Place {
+enum Visibility {
     Shown,
     Hidden,
     Trashed,
@@ -265,7 +265,7 @@ impl SharingFamily {
             versions: Vec::new(),
             copies: Vec::new(),
             is_purged: false,
-            place: Place::Shown,
+            place: Visibility::Shown,
             is_import_undone: false,
         });
         self.write_file(

@@ -100,7 +100,7 @@ pub struct Card {
 
 /// A place where an original may be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Place {
+pub enum CopyLocation {
     /// A device, by its number.
     Device(usize),
     Backup,
@@ -204,28 +204,28 @@ impl World {
     }
 
     /// Where a good copy of an original is, on devices that are off as well.
-    pub fn copies(&self, photo: &Photo) -> Vec<Place> {
+    pub fn copies(&self, photo: &Photo) -> Vec<CopyLocation> {
         let mut places = Vec::new();
         for device in &self.devices {
             if is_good(&device.home.blob(&photo.id), &photo.id) {
-                places.push(Place::Device(device.number));
+                places.push(CopyLocation::Device(device.number));
             }
         }
         if stored(self.backup.disk(), &photo.id)
             .iter()
             .any(|path| is_good(path, &photo.id))
         {
-            places.push(Place::Backup);
+            places.push(CopyLocation::Backup);
         }
         places
     }
 
     /// Whether a good copy is in another place, and stays there whatever that device is doing.
-    pub fn has_another(&self, photo: &Photo, than: Place) -> bool {
+    pub fn has_another(&self, photo: &Photo, than: CopyLocation) -> bool {
         self.copies(photo).into_iter().any(|place| match place {
             _ if place == than => false,
-            Place::Device(number) => !self.devices[self.at(number)].drops,
-            Place::Backup => self.backup.used,
+            CopyLocation::Device(number) => !self.devices[self.at(number)].drops,
+            CopyLocation::Backup => self.backup.used,
         })
     }
 
@@ -238,7 +238,7 @@ impl World {
             && others.any(|one| Some(one.height) >= height)
             && self.photos.iter().all(|photo| {
                 let known = !photo.waits_on(&device.id);
-                known && (!photo.safe || self.has_another(photo, Place::Device(number)))
+                known && (!photo.safe || self.has_another(photo, CopyLocation::Device(number)))
             })
             && self.cards.iter().all(|card| card.device != number)
     }

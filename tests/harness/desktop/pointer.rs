@@ -28,14 +28,14 @@ const RECEIVER_TITLE: &str = "kinfolio-receiver";
 
 /// Where a window is on the screen, in pixels.
 #[derive(Clone, Copy, Debug)]
-struct Place {
+struct Rectangle {
     x: i64,
     y: i64,
     width: i64,
     height: i64,
 }
 
-impl Place {
+impl Rectangle {
     fn middle(self) -> (i64, i64) {
         (self.x + self.width / 2, self.y + self.height / 2)
     }
@@ -188,7 +188,7 @@ pub(super) fn windows(display: &Display, title: &str) -> Result<Vec<String>, Fai
         .collect())
 }
 
-fn place(display: &Display, window: &str) -> Result<Place, Failure> {
+fn place(display: &Display, window: &str) -> Result<Rectangle, Failure> {
     let mut ask: Command = display.command("xdotool");
     let said = run(ask.args(["getwindowgeometry", "--shell", window]))?;
     let said = String::from_utf8_lossy(&said).into_owned();
@@ -197,7 +197,7 @@ fn place(display: &Display, window: &str) -> Result<Place, Failure> {
             .find_map(|line| line.strip_prefix(name)?.strip_prefix('=')?.parse().ok())
             .unwrap_or(0)
     };
-    Ok(Place {
+    Ok(Rectangle {
         x: field("X"),
         y: field("Y"),
         width: field("WIDTH"),

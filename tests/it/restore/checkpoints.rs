@@ -12,7 +12,9 @@ use kinfolio_transport::{Entry, EntryClient};
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
-use super::{Place, all_is_there, backed_up_tip, holds_all, import, is_whole, restore, tip};
+use super::{
+    BackupAddress, all_is_there, backed_up_tip, holds_all, import, is_whole, restore, tip,
+};
 
 const PHOTOS: u32 = 4;
 
@@ -24,7 +26,7 @@ const EDITS: u64 = 20_000;
 struct Stored {
     _dir: tempfile::TempDir,
     _home: Household,
-    place: Place,
+    place: BackupAddress,
     folder: PathBuf,
     key: PathBuf,
     tip: Value,
@@ -53,9 +55,9 @@ fn stored(sealed: bool) -> Stored {
     let dir = tempfile::tempdir().unwrap();
     let folder = dir.path().join("nas");
     let place = if sealed {
-        Place::folder(&folder).encrypted()
+        BackupAddress::folder(&folder).encrypted()
     } else {
-        Place::folder(&folder)
+        BackupAddress::folder(&folder)
     };
     let home = Household::found();
     import(&home, PHOTOS);
@@ -318,7 +320,7 @@ fn pour(node: &Node) {
 fn system_one_of_three_devices_stores_each_checkpoint() {
     let dir = tempfile::tempdir().unwrap();
     let folder = dir.path().join("nas");
-    let place = Place::folder(&folder);
+    let place = BackupAddress::folder(&folder);
     let three = Three::found();
     pour(three.node(0));
     three.homes[0].json(["household", "--bucket", &place.url]);

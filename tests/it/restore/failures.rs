@@ -10,14 +10,14 @@ use harness::library::{Household, eventually, ran, ran_with_input};
 use serde_json::{Value, json};
 
 use super::{
-    Place, all_is_there, backed_up_tip, bucket, caption, import, is_whole, restore, segments,
-    with_checksum,
+    BackupAddress, all_is_there, backed_up_tip, bucket, caption, import, is_whole, restore,
+    segments, with_checksum,
 };
 use crate::networks::until_exists;
 
 /// A household with several segments in a folder, and its key.
-fn in_segments(folder: &Path) -> (Place, PathBuf, Household) {
-    let place = Place::folder(folder);
+fn in_segments(folder: &Path) -> (BackupAddress, PathBuf, Household) {
+    let place = BackupAddress::folder(folder);
     let home = Household::found();
     let node = home.serve_with(place.set());
     let client = node.client();
@@ -111,20 +111,20 @@ fn a_wrong_address_key_or_folder_is_reported_without_echoing_the_key() {
     let typo = dir.path().join("typo");
     let last = if text.trim().ends_with('q') { "p" } else { "q" };
     fs::write(&typo, format!("{}{last}\n", &text[..text.trim().len() - 1])).unwrap();
-    let empty = Place::folder(&dir.path().join("empty"));
-    let away = Place {
+    let empty = BackupAddress::folder(&dir.path().join("empty"));
+    let away = BackupAddress {
         url: "file:///no/such/folder".to_owned(),
         variables: Vec::new(),
     };
-    let bad = Place {
+    let bad = BackupAddress {
         url: "ftp://there".to_owned(),
         variables: Vec::new(),
     };
     let none = dir.path().join("none");
-    let sealed = Place::folder(&dir.path().join("sealed")).encrypted();
+    let sealed = BackupAddress::folder(&dir.path().join("sealed")).encrypted();
     let node = other.serve_with(sealed.set());
     all_is_there(&node.client());
-    let cases: [(&Place, &Path, i32, &str); 8] = [
+    let cases: [(&BackupAddress, &Path, i32, &str); 8] = [
         (&away, &right, 1, "not mounted"),
         (&bad, &right, 1, "address"),
         (&empty, &right, 1, "no Kinfolio backup"),
@@ -159,8 +159,8 @@ fn a_wrong_address_key_or_folder_is_reported_without_echoing_the_key() {
 }
 
 /// A household with photos whose bucket in `folder` has all of them, its key and its tip.
-fn stored(folder: &Path, photos: u32) -> (Place, PathBuf, Value, Household) {
-    let place = Place::folder(folder);
+fn stored(folder: &Path, photos: u32) -> (BackupAddress, PathBuf, Value, Household) {
+    let place = BackupAddress::folder(folder);
     let home = Household::found();
     import(&home, photos);
     let node = home.serve_with(place.set());

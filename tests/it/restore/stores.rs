@@ -13,18 +13,18 @@ use harness::library::{Household, Node, Ran, eventually, ran};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use super::{Place, all_is_there, bucket, holds_all, import, restore, tip};
+use super::{BackupAddress, all_is_there, bucket, holds_all, import, restore, tip};
 use crate::platforms::backed_up;
 
-fn behind(gateway: &Gateway, emulator: &Emulator) -> Place {
-    Place {
+fn behind(gateway: &Gateway, emulator: &Emulator) -> BackupAddress {
+    BackupAddress {
         url: emulator.url("home"),
         variables: gateway.variables(emulator),
     }
 }
 
 /// Restores the household from `place`, and checks that it has both photos and the block `last`.
-fn restored(place: &Place, key: &Path, last: &Value) -> Household {
+fn restored(place: &BackupAddress, key: &Path, last: &Value) -> Household {
     let new = Household::nowhere();
     assert_eq!(restore(&new, place, key).succeeded().json()["originals"], 2);
     new.run(["verify", "--deep"]).succeeded();
@@ -34,13 +34,13 @@ fn restored(place: &Place, key: &Path, last: &Value) -> Household {
     new
 }
 
-fn rate(home: &Household, place: &Place) -> Ran {
+fn rate(home: &Household, place: &BackupAddress) -> Ran {
     let mut edit = home.command(["edit", "rating:0", "--rating", "5"]);
     ran(edit.envs(place.variables.clone()))
 }
 
 /// A household is lost, restored and continued, and then lost and restored again.
-fn comes_back(place: &Place) {
+fn comes_back(place: &BackupAddress) {
     let home = Household::found();
     import(&home, 2);
     let key = home.recovery_key();
@@ -70,7 +70,7 @@ fn system_a_household_is_restored_from_an_encrypted_store_without_conditional_wr
 fn system_a_household_is_restored_from_an_exfat_disk() {
     let dir = TempDir::new().unwrap();
     if let Some(disk) = Disk::exfat(&dir.path().join("disk")) {
-        comes_back(&Place::folder(&disk.at().join("backup")));
+        comes_back(&BackupAddress::folder(&disk.at().join("backup")));
     }
 }
 
@@ -128,7 +128,7 @@ fn system_two_devices_write_the_same_segments_without_conditions_and_lose_nothin
     let key = home.recovery_key();
     nodes.into_iter().for_each(Node::kill);
     // Also if the store has learned conditions since.
-    let new = restored(&Place::emulated(&moto, "home"), &key, &last);
+    let new = restored(&BackupAddress::emulated(&moto, "home"), &key, &last);
     assert_eq!(new.json(["search", "last"])["total"], 2);
 
     // Only one of two restored devices continues.

@@ -6,7 +6,7 @@ use harness::http::{Answer, Client};
 use harness::library::Node;
 use serde_json::{Value, json};
 
-use super::{Link, Place, SharingFamily, name_of};
+use super::{Link, SharingFamily, Visibility, name_of};
 use crate::world::{is_good, stored, text};
 
 /// Somebody who has opened a link.
@@ -108,7 +108,7 @@ impl SharingFamily {
         for number in seen {
             let place = self.pictures[*number].place;
             assert!(
-                place == Place::Shown,
+                place == Visibility::Shown,
                 "the link to {album} shows picture {number}, which is {place:?}"
             );
             assert!(
@@ -138,14 +138,14 @@ impl SharingFamily {
         let (shown, trashed) = (found(""), found("is:trashed"));
         for (number, picture) in self.pictures.iter().enumerate() {
             let place = picture.place;
-            for id in picture.files().filter(|_| place != Place::Shown) {
+            for id in picture.files().filter(|_| place != Visibility::Shown) {
                 let is_listed =
-                    shown.contains(id) || place != Place::Trashed && trashed.contains(id);
+                    shown.contains(id) || place != Visibility::Trashed && trashed.contains(id);
                 assert!(
                     !is_listed,
                     "a token finds picture {number}, which is {place:?}"
                 );
-                if place == Place::Trashed {
+                if place == Visibility::Trashed {
                     continue;
                 }
                 // A purge deletes the files when a majority has decided it.
@@ -155,7 +155,7 @@ impl SharingFamily {
                 for part in ["", "/history", "/sidecar", "/original", "/thumbnail"] {
                     let answer = client.get(&format!("/api/v1/photos/{id}{part}"));
                     let is_picture = answer.status == 200
-                        && (place == Place::Hidden || is_decided)
+                        && (place == Visibility::Hidden || is_decided)
                         && matches!(part, "/original" | "/thumbnail");
                     let has_details =
                         String::from_utf8_lossy(&answer.body).contains(&name_of(number));

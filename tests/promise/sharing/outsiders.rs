@@ -4,7 +4,7 @@ use harness::library::ran;
 use harness::pictures::put;
 use harness::prng::Prng;
 
-use super::{Place, SharingFamily, caption, file, wait};
+use super::{SharingFamily, Visibility, caption, file, wait};
 use crate::folders::one_of;
 use crate::world::sha256;
 
@@ -86,7 +86,7 @@ impl SharingFamily {
                     .ask("POST", &format!("files?name={name}"), &bytes)
                     .is(204);
                 // Allowing uploads agrees to what guests bring, but not to what the family has put away.
-                if self.pictures[picture].place == Place::Shown || is_new {
+                if self.pictures[picture].place == Visibility::Shown || is_new {
                     for link in self.links.iter_mut().filter(|link| link.album == album) {
                         link.agreed.insert(picture);
                     }

@@ -8,7 +8,7 @@ use harness::library::ran;
 use harness::prng::Prng;
 use serde_json::{Value, json};
 
-use super::{Link, Place, SharingFamily, add_link};
+use super::{Link, SharingFamily, Visibility, add_link};
 use crate::folders::one_of;
 
 impl SharingFamily {
@@ -55,13 +55,13 @@ impl SharingFamily {
             // What a thief has purged comes back into the trash.
             self.pictures[at].is_purged &= kept.is_empty();
             self.pictures[at].place = if self.pictures[at].is_purged {
-                Place::Purged
+                Visibility::Purged
             } else if kept.iter().any(|record| record["hidden"] == true) {
-                Place::Hidden
+                Visibility::Hidden
             } else if kept.iter().all(|record| record["trashed"] == true) {
-                Place::Trashed
+                Visibility::Trashed
             } else {
-                Place::Shown
+                Visibility::Shown
             };
         }
     }
@@ -95,7 +95,7 @@ impl SharingFamily {
     pub(super) fn edit_as_released(&mut self, picture: usize, prng: &mut Prng) -> Option<String> {
         let (body, told) = self.some_edit(picture, prng)?;
         let status = self.send("POST", "edits", &body).status;
-        if self.pictures[picture].place == Place::Shown {
+        if self.pictures[picture].place == Visibility::Shown {
             for link in &mut self.links {
                 link.agreed.insert(picture);
             }
@@ -110,7 +110,7 @@ impl SharingFamily {
         let what = answer.json()["what"].clone();
         for (picture, before) in self.pictures.iter_mut().zip(before) {
             picture.is_import_undone |=
-                what == "added" && (picture.place != before || before != Place::Trashed);
+                what == "added" && (picture.place != before || before != Visibility::Trashed);
         }
         Some(format!("a person chooses {route} for {what}{said}"))
     }
@@ -151,7 +151,7 @@ impl SharingFamily {
     pub(super) fn expect_no_other_photo(&self, picture: usize) -> Option<()> {
         let picture = &self.pictures[picture];
         let is_purged = self.record(picture.versions.last()?)?["purged"] == true;
-        (!is_purged || picture.place == Place::Purged).then_some(())
+        (!is_purged || picture.place == Visibility::Purged).then_some(())
     }
 
     pub(super) fn make_smart_album(&self) {

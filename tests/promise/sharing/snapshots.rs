@@ -6,7 +6,7 @@ use harness::link_visitor::{LinkVisitor, upload_link};
 use harness::prng::Prng;
 use serde_json::json;
 
-use super::{Place, SharingFamily};
+use super::{SharingFamily, Visibility};
 use crate::folders::one_of;
 use crate::world::text;
 
@@ -142,7 +142,7 @@ impl SharingFamily {
             for number in self.seen_by(audience) {
                 let place = self.pictures[number].place;
                 assert!(
-                    place == Place::Shown,
+                    place == Visibility::Shown,
                     "{route} shows picture {number}, which is {place:?}"
                 );
                 assert!(

@@ -10,7 +10,7 @@ use harness::prng::Prng;
 use serde_json::json;
 
 use super::checks::Visitor;
-use super::{Place, SharingFamily, add_link, add_token, wait};
+use super::{SharingFamily, Visibility, add_link, add_token, wait};
 use crate::folders::one_of;
 
 /// The family's other devices, and what the thief has.
@@ -107,7 +107,7 @@ impl SharingFamily {
         let before = Vec::from_iter(self.pictures.iter().map(|picture| picture.place));
         self.look_at_library();
         for (picture, before) in self.pictures.iter_mut().zip(before) {
-            if matches!(before, Place::Hidden | Place::Purged) {
+            if matches!(before, Visibility::Hidden | Visibility::Purged) {
                 picture.place = before;
             }
         }
@@ -179,7 +179,8 @@ impl SharingFamily {
             let mut records = self.pictures[at].files().filter_map(|id| self.record(id));
             if self.pictures[at].is_purged && records.any(|record| record["purged"] != true) {
                 drop(records);
-                (self.pictures[at].place, self.pictures[at].is_purged) = (Place::Trashed, false);
+                (self.pictures[at].place, self.pictures[at].is_purged) =
+                    (Visibility::Trashed, false);
                 self.links
                     .iter_mut()
                     .for_each(|link| _ = link.agreed.remove(&at));

@@ -184,17 +184,17 @@ pub async fn history(core: &Core, id: FileHash) -> Result<At<WithDeviceNames<Vec
     .await
 }
 
-/// A device or bucket that holds a photo's original.
+/// A device or backup that holds a photo's original.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Replica {
-    /// The device. `None` for the bucket.
+    /// The device. `None` for the backup.
     pub device: Option<DeviceId>,
     /// When this copy was last verified, in Unix milliseconds, if known.
     pub verified_ms: Option<i64>,
 }
 
 /// The holders of a photo's original: this device according to its disk, other devices and the
-/// bucket according to the ledger.
+/// backup according to the ledger.
 ///
 /// # Errors
 /// The catalogue cannot be read.
@@ -222,12 +222,12 @@ pub async fn replicas(library: &Library, id: FileHash) -> Result<Vec<Replica>> {
             verified_ms: None,
         });
     }
-    let in_bucket = copies
+    let in_backup = copies
         .backups
         .iter()
         .map(|(_, verified_ms)| *verified_ms)
         .max();
-    replicas.extend(in_bucket.map(|verified_ms| Replica {
+    replicas.extend(in_backup.map(|verified_ms| Replica {
         device: None,
         verified_ms: Some(verified_ms),
     }));

@@ -46,11 +46,11 @@ pub enum HouseholdError {
         /// Its name.
         name: String,
     },
-    /// The bucket votes, so it cannot be replaced.
+    /// The backup votes, so it cannot be replaced.
     #[error(
         "the household's backup votes, so it cannot be replaced: turn its vote off (`kinfolio household --bucket-voter off`), set the other backup, then turn the vote on again"
     )]
-    BucketVotes,
+    BackupVotes,
     /// Without this member's vote the household would lose its quorum.
     #[error(
         "“{leaving}” is needed for a majority until more of the household's devices are online: start {names} first"
@@ -61,7 +61,7 @@ pub enum HouseholdError {
         /// The members that cannot be reached.
         names: String,
     },
-    /// The member is a bucket, not a device.
+    /// The member is a backup, not a device.
     #[error("“{name}” is the household's backup: you can only change its vote or remove it")]
     BucketRole {
         /// Its name.
@@ -104,7 +104,7 @@ impl FeatureError for HouseholdError {
             Self::DeviceUnknown { .. } => Code::NotFound("device_unknown"),
             Self::OtherHousehold { .. } => Code::BadInput("other_household"),
             Self::LastVoter { .. } => Code::Conflict("last_voter"),
-            Self::BucketVotes => Code::Conflict("bucket_votes"),
+            Self::BackupVotes => Code::Conflict("bucket_votes"),
             Self::VotersAway { .. } => Code::Conflict("voters_away"),
             Self::BucketRole { .. } => Code::Conflict("bucket_role"),
             Self::NameTaken { .. } => Code::Conflict("name_taken"),

@@ -33,7 +33,7 @@ pub use kinfolio_core::household::peers::is_removed;
 pub use kinfolio_core::household::settings::settings;
 pub use recovery::{follow, recover};
 pub use settings::{change_settings, choose, conflicts};
-pub use voter::set_bucket_voter;
+pub use voter::set_backup_voter;
 
 /// The port that a device listens on, unless it is taken.
 pub const PEER_PORT: u16 = 8788;
@@ -76,10 +76,10 @@ pub struct Device {
     pub placement: Placement,
     /// How many originals it is known to hold. `None` until they are counted.
     pub originals: Option<u64>,
-    /// How many of those have no other known copy. `None` for the bucket.
+    /// How many of those have no other known copy. `None` for the backup.
     pub sole: Option<u64>,
-    /// How many of them have exactly one other copy, on a device or in the bucket. `None` for the
-    /// bucket.
+    /// How many of them have exactly one other copy, on a device or in the backup. `None` for the
+    /// backup.
     pub paired: Option<u64>,
     /// Whether it runs an older version of Kinfolio than this device.
     pub outdated: bool,
@@ -108,9 +108,9 @@ pub fn devices(library: &Library) -> Result<Vec<Device>> {
     let clock_wrong = wrong_clock::put_right(here, &mut members);
     let own = library.core().node().network_addresses();
     let belongs = library.core().belongs() && !is_removed(library.core());
-    let bucket = library.core().copies().backup_place.name();
+    let backup = library.core().copies().known_backup.name();
     let held = |member: &MemberStatus| counts.as_ref()?.on(member.id);
-    let stored = || counts.as_ref()?.bucket(bucket.as_ref()?);
+    let stored = || counts.as_ref()?.backup(backup.as_ref()?);
     let standings = kinfolio_core::household::standing::read(library.core())?;
     let device = |member: MemberStatus| {
         let mut reports = standings.reports().map(|(_, report)| report);

@@ -346,7 +346,7 @@ fn available(core: &Core, view: &View, asked: &Asked) -> Result<HashSet<FileHash
             *device != core.device() && !former_folders::is_former(core, *device)
         };
         let has_source = places.copies(view, &file.id)?.count() > 0
-            || !recorded.buckets.is_empty()
+            || !recorded.backups.is_empty()
             || recorded.in_place.iter().any(is_elsewhere);
         available.extend(has_source.then_some(file.id));
     }

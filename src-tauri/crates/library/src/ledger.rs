@@ -38,7 +38,7 @@ pub struct Status {
     pub node: NodeStatus,
     /// The household's devices.
     pub devices: Vec<household::Device>,
-    /// Whether this device was restored from the bucket and has not written anything in the
+    /// Whether this device was restored from the backup and has not written anything in the
     /// household yet.
     pub restored: bool,
     /// Whether it was restored only to look at the backup.
@@ -51,8 +51,8 @@ pub struct Status {
     pub photos: u64,
     /// The status of the current or latest scrub.
     pub scrub: scrub::Status,
-    /// The status of the bucket. `None` if none is set.
-    pub bucket: Option<kinfolio_backup::Status>,
+    /// The status of the backup. `None` if none is set.
+    pub backup: Option<kinfolio_backup::Status>,
     /// How far the shown catalogue is verified. Set only while this device is new and the check is
     /// running.
     pub proving: Option<CheckpointVerification>,
@@ -67,7 +67,7 @@ pub struct Status {
     pub features: Features,
     /// Settings in `library.toml` that this version does not know.
     pub unknown_settings: Vec<String>,
-    /// Originals that neither a device nor the bucket is known to hold. `None` until they are
+    /// Originals that neither a device nor the backup is known to hold. `None` until they are
     /// counted.
     pub lost: Option<u64>,
     /// Photos whose files in place were deleted, and that people have to be asked about.
@@ -152,7 +152,7 @@ pub async fn status(library: &Library) -> Result<Status> {
         folders,
         photos,
         scrub: scrub::status(library.replication()),
-        bucket: kinfolio_backup::status(library.backup()),
+        backup: kinfolio_backup::status(library.backup()),
         proving: checkpoint::proving(library.core()),
         changing: large_changes::progress(library.core()),
         indexing: rebuilding::index_progress(library.core()).await?,

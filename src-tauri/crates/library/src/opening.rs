@@ -8,12 +8,12 @@ use futures_util::FutureExt;
 use kinfolio_access::Access;
 use kinfolio_access::secrets::Secrets;
 use kinfolio_backup::restore::ContinuationCheck;
-use kinfolio_backup::{Backup, Link};
+use kinfolio_backup::{Backup, BackupConnection};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::event::Listener;
 use kinfolio_core::folder::layout::Layout;
 use kinfolio_core::household::peers::FileKind;
-use kinfolio_core::lifecycle::opening::{Locked, Parts};
+use kinfolio_core::lifecycle::opening::{CoreParts, Locked};
 use kinfolio_core::projection::rebuilding::Reporter;
 use kinfolio_core::reading::query::Searcher;
 use kinfolio_core::services::Findings;
@@ -82,9 +82,9 @@ impl Library {
 
 /// What is read from disk before any task runs.
 struct Opened {
-    parts: Parts,
+    parts: CoreParts,
     network: NetworkSettings,
-    link: Arc<Link>,
+    link: Arc<BackupConnection>,
     secrets: Arc<Secrets>,
     findings: Arc<kinfolio_recognition::State>,
 }
@@ -128,7 +128,7 @@ impl Opened {
         let permission = Arc::new(ContinuationCheck::of(layout.root()));
         let parts = locked.with_ledger(options, Some(permission), reporter)?;
         network.apply(&parts.node);
-        let link = Arc::new(Link::new(layout, &parts)?);
+        let link = Arc::new(BackupConnection::new(layout, &parts)?);
         Ok(Self {
             parts,
             network,

@@ -144,7 +144,7 @@ pub async fn add(
 ) -> Result<(), StreetsError> {
     let to = path(library.core().layout(), name)?;
     let folder = library.core().layout().streets();
-    let part = Part(folder.join(format!("{}.part", hex::encode(random::<8>()))));
+    let part = TemporaryFile(folder.join(format!("{}.part", hex::encode(random::<8>()))));
     let failed = |source| LibraryError::io("write", &folder, source);
     tokio::fs::create_dir_all(&folder).await.map_err(failed)?;
     let mut file = tokio::fs::File::create_new(&part.0).await.map_err(failed)?;
@@ -237,9 +237,9 @@ fn path(layout: &Layout, name: &str) -> Result<PathBuf, StreetsError> {
 }
 
 /// A file that is being added. It is deleted unless it was moved to its place.
-struct Part(PathBuf);
+struct TemporaryFile(PathBuf);
 
-impl Drop for Part {
+impl Drop for TemporaryFile {
     fn drop(&mut self) {
         // If it was moved, it is no longer here.
         let _ = files::remove_file(&self.0);

@@ -159,7 +159,7 @@ pub struct Consequences {
     /// Whether it tells what was recorded about a photo that is purged by now.
     pub has_purged: bool,
     /// Photos that would return from the trash but could not be opened. Their originals were
-    /// purged, or are not known to be on any device or in the bucket.
+    /// purged, or are not known to be on any device or in the backup.
     pub gone: u64,
     /// The names of the first [`NAMED_MAX`] such photos.
     pub gone_names: Vec<String>,

@@ -2,20 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use kinfolio_backup_store::Bucket;
+use kinfolio_backup_store::BackupStore;
 use kinfolio_node::{EpochId, Status};
 
 use super::{Entry, What};
 
 /// The entry with which this device confirms its epoch. `None` while it has only the first key, or is
 /// no member.
-pub(super) fn entry(bucket: &Bucket, status: &Status, epoch: EpochId) -> Option<Entry> {
+pub(super) fn entry(store: &BackupStore, status: &Status, epoch: EpochId) -> Option<Entry> {
     status
         .members
         .iter()
         .find(|one| one.id == status.device.id)?;
     let epoch = epoch.to_string();
-    let proof = bucket.key_proofs(&epoch).pop()?;
+    let proof = store.key_proofs(&epoch).pop()?;
     Some(Entry {
         household: status.household_id.to_string(),
         epoch,
@@ -26,9 +26,9 @@ pub(super) fn entry(bucket: &Bucket, status: &Status, epoch: EpochId) -> Option<
 }
 
 /// The epochs that were confirmed with the newest key that has confirmed any. `None` if none was confirmed.
-pub(crate) fn directly(bucket: &Bucket, entries: &[Entry]) -> Option<BTreeSet<String>> {
+pub(crate) fn directly(store: &BackupStore, entries: &[Entry]) -> Option<BTreeSet<String>> {
     let key_of = |entry: &Entry| match &entry.what {
-        What::Confirmed { proof } => bucket
+        What::Confirmed { proof } => store
             .key_proofs(&entry.epoch)
             .iter()
             .position(|one| one == proof),
@@ -40,9 +40,9 @@ pub(crate) fn directly(bucket: &Bucket, entries: &[Entry]) -> Option<BTreeSet<St
 }
 
 /// The same, with the epochs that lead to them.
-pub(super) fn epochs(bucket: &Bucket, entries: &[Entry]) -> Option<BTreeSet<String>> {
+pub(super) fn epochs(store: &BackupStore, entries: &[Entry]) -> Option<BTreeSet<String>> {
     let mut epochs = BTreeSet::new();
-    for confirmed in directly(bucket, entries)? {
+    for confirmed in directly(store, entries)? {
         let mut next = Some(&confirmed);
         while let Some(epoch) = next.filter(|&epoch| epochs.insert(epoch.clone())) {
             // Only the first entry about an epoch's start counts.

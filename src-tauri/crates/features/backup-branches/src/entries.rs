@@ -1,4 +1,4 @@
-//! The numbered entries that list the branches in a bucket.
+//! The numbered entries that list the branches in a backup.
 //!
 //! The first branch begins with block 0. Every other one shares the blocks up to the height `fork` with an earlier
 //! branch, and its segment 0 begins with the block after that. An epoch begins when a restored device, or one that has
@@ -8,13 +8,13 @@
 //! The proof that confirms an epoch is the HMAC-SHA256 of the text in `epoch`, with the key `proofs` of the device's
 //! newest secret (`backup-store/encryption.rs`).
 
-use kinfolio_backup_store::{Bucket, BucketError, LedgerFile};
+use kinfolio_backup_store::{BackupStore, BackupStoreError, LedgerFile};
 use kinfolio_core::error::Result;
 use kinfolio_node::{BlockHash, EpochId, Height, HouseholdId};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::bucket_error;
+use crate::store_error;
 
 /// Largest number of entries read. Each device writes only a few.
 const ENTRIES_MAX: u64 = 4096;
@@ -50,7 +50,7 @@ pub enum What {
         fork: Height,
         /// The id of the device that started it.
         by: String,
-        /// Whether a device that was restored from the bucket started it.
+        /// Whether a device that was restored from the backup started it.
         restored: bool,
     },
     /// This device has left the epoch for another branch.
@@ -65,7 +65,7 @@ pub enum What {
     Newer(serde_json::Value),
 }
 
-/// An entry about a device whose blocks differ from those that their branch has in the bucket, as after its disk was
+/// An entry about a device whose blocks differ from those that their branch has in the backup, as after its disk was
 /// set back to an image. They are stored as a branch of their own, which is named after the first of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fork {
@@ -130,14 +130,14 @@ pub struct Entries {
 
 impl Entries {
     /// Adds the entries that were created since. A thorough reader also reads the spares, and goes past missing ones.
-    pub async fn read_on(&mut self, bucket: &Bucket, is_thorough: bool) -> Result<()> {
+    pub async fn read_on(&mut self, store: &BackupStore, is_thorough: bool) -> Result<()> {
         let all = &mut self.all;
         let next = &mut self.next;
-        let lost = read_on(bucket, LedgerFile::Epoch, all, next, is_thorough).await?;
+        let lost = read_on(store, LedgerFile::Epoch, all, next, is_thorough).await?;
         self.lost.extend(lost);
         let all = &mut self.forks;
         let next = &mut self.next_fork;
-        let lost = read_on(bucket, LedgerFile::Fork, all, next, is_thorough).await?;
+        let lost = read_on(store, LedgerFile::Fork, all, next, is_thorough).await?;
         self.lost.extend(lost);
         Ok(())
     }
@@ -150,17 +150,17 @@ impl Entries {
 }
 
 /// The entries about epochs, up to the first one that is missing.
-pub async fn entries(bucket: &Bucket) -> Result<Entries> {
+pub async fn entries(store: &BackupStore) -> Result<Entries> {
     let mut entries = Entries::default();
     let all = &mut entries.all;
     let next = &mut entries.next;
-    read_on(bucket, LedgerFile::Epoch, all, next, false).await?;
+    read_on(store, LedgerFile::Epoch, all, next, false).await?;
     Ok(entries)
 }
 
 /// Returns the files that are lost.
 async fn read_on<T: DeserializeOwned + PartialEq>(
-    bucket: &Bucket,
+    store: &BackupStore,
     file: fn(u64) -> LedgerFile<'static>,
     all: &mut Vec<T>,
     next: &mut u64,
@@ -169,7 +169,7 @@ async fn read_on<T: DeserializeOwned + PartialEq>(
     let mut lost = Vec::new();
     let mut missing = Vec::new();
     for number in *next..ENTRIES_MAX {
-        match read(bucket, file(number), is_thorough).await? {
+        match read(store, file(number), is_thorough).await? {
             None if is_thorough && missing.len() < MISSING_MAX => missing.push(file(number)),
             None => break,
             Some(found) => {
@@ -185,7 +185,7 @@ async fn read_on<T: DeserializeOwned + PartialEq>(
 
 /// The intact entries in a file. `None` if it is missing.
 async fn read<T: DeserializeOwned + PartialEq>(
-    bucket: &Bucket,
+    store: &BackupStore,
     file: LedgerFile<'_>,
     is_thorough: bool,
 ) -> Result<Option<Vec<T>>> {
@@ -193,9 +193,9 @@ async fn read<T: DeserializeOwned + PartialEq>(
         let intact = copies.iter().filter_map(|copy| copy.bytes.as_ref());
         Vec::from_iter(intact.filter_map(|bytes| serde_json::from_slice(bytes).ok()))
     };
-    let mut copies = bucket.first_copies(file).await.map_err(bucket_error)?;
+    let mut copies = store.first_copies(file).await.map_err(store_error)?;
     if is_thorough || parse(&copies).len() < copies.len() {
-        copies.extend(bucket.spare_copy(file).await.map_err(bucket_error)?);
+        copies.extend(store.spare_copy(file).await.map_err(store_error)?);
     }
     let mut found: Vec<T> = parse(&copies);
     found.dedup();
@@ -203,8 +203,8 @@ async fn read<T: DeserializeOwned + PartialEq>(
 }
 
 /// The entries about epochs with this number. Only a store without conditional writes can have several.
-pub async fn entries_at(bucket: &Bucket, number: u64) -> Result<Vec<Entry>> {
-    let found = read(bucket, LedgerFile::Epoch(number), false).await?;
+pub async fn entries_at(store: &BackupStore, number: u64) -> Result<Vec<Entry>> {
+    let found = read(store, LedgerFile::Epoch(number), false).await?;
     Ok(match found {
         Some(damaged) if damaged.is_empty() => vec![Entry::nothing()],
         found => found.unwrap_or_default(),
@@ -212,31 +212,35 @@ pub async fn entries_at(bucket: &Bucket, number: u64) -> Result<Vec<Entry>> {
 }
 
 /// Creates an entry. Returns false if there is another one.
-pub async fn create(bucket: &Bucket, file: LedgerFile<'_>, entry: &impl Serialize) -> Result<bool> {
-    let created = bucket.create_file(file, encode(bucket, entry)?).await;
-    created.map_err(bucket_error)
+pub async fn create(
+    store: &BackupStore,
+    file: LedgerFile<'_>,
+    entry: &impl Serialize,
+) -> Result<bool> {
+    let created = store.create_file(file, encode(store, entry)?).await;
+    created.map_err(store_error)
 }
 
 /// The stored form of an entry.
-pub fn encode(bucket: &Bucket, entry: &impl Serialize) -> Result<bytes::Bytes> {
+pub fn encode(store: &BackupStore, entry: &impl Serialize) -> Result<bytes::Bytes> {
     let bytes = serde_json::to_vec(entry).map_err(|error| {
-        bucket_error(BucketError::Failed {
-            bucket: bucket.local_name(),
+        store_error(BackupStoreError::Failed {
+            backup: store.local_name(),
             detail: error.to_string(),
         })
     })?;
     Ok(bytes.into())
 }
 
-/// Records these forks in the bucket, if they are missing there.
-pub async fn tell_forks(bucket: &Bucket, forks: &[Fork]) -> Result<()> {
+/// Records these forks in the backup, if they are missing there.
+pub async fn tell_forks(store: &BackupStore, forks: &[Fork]) -> Result<()> {
     let mut told = Vec::new();
     let mut next = 0;
     for fork in forks {
-        read_on(bucket, LedgerFile::Fork, &mut told, &mut next, false).await?;
+        read_on(store, LedgerFile::Fork, &mut told, &mut next, false).await?;
         while !told.contains(fork) && next < ENTRIES_MAX {
-            create(bucket, LedgerFile::Fork(next), fork).await?;
-            read_on(bucket, LedgerFile::Fork, &mut told, &mut next, false).await?;
+            create(store, LedgerFile::Fork(next), fork).await?;
+            read_on(store, LedgerFile::Fork, &mut told, &mut next, false).await?;
         }
     }
     Ok(())

@@ -1,8 +1,8 @@
-//! The branches of the household's history as the bucket stores them. Each epoch has a folder with
+//! The branches of the household's history as the backup stores them. Each epoch has a folder with
 //! its segments, starting at the block that begins the epoch. Numbered objects under `epochs/`,
 //! each created once, list the epochs.
 //!
-//! So a device that knows only the bucket can find the newest branch. If two devices continued
+//! So a device that knows only the backup can find the newest branch. If two devices continued
 //! without each other, there are two branches. The one with more epochs behind it counts. If they
 //! are equal, the one that was recorded last counts, unless the device that started it has left it
 //! since. Once the recovery key was replaced, only branches count that a device with the new key has
@@ -18,14 +18,14 @@ pub mod joining;
 pub mod messages;
 pub mod segments;
 
-use kinfolio_backup_store::{Bucket, LedgerFile};
+use kinfolio_backup_store::{BackupStore, LedgerFile};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_node::{EpochAuthor, EpochId, EpochStart, Height, HouseholdId, Node};
 
 pub use entries::{Entries, Entry, Fork, What, create, encode, entries, entries_at, tell_forks};
-pub use error::{AWAY_PAUSE_MAX, as_bucket_error, bucket_error};
+pub use error::{AWAY_PAUSE_MAX, as_store_error, store_error};
 
-/// A part of the history, and its place in the bucket.
+/// A part of the history, and its place in the backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Part {
     /// The branch. `None` for the first one.
@@ -93,16 +93,16 @@ pub fn with_forks(
     all
 }
 
-/// Records the epochs of this device's history in the bucket, if they are missing there. Also
+/// Records the epochs of this device's history in the backup, if they are missing there. Also
 /// records that this device has left the branch `left`, if that is not part of its history.
 pub async fn tell(
-    bucket: &Bucket,
+    store: &BackupStore,
     node: &Node,
     lines: &[EpochStart],
     left: Option<EpochId>,
 ) -> Result<()> {
     let status = node.status();
-    let mut told = entries(bucket).await?;
+    let mut told = entries(store).await?;
     let mut missing = Vec::new();
     for (number, begun) in lines.iter().enumerate().skip(1) {
         let block = node.block(begun.fork + 1).map_err(LibraryError::Node)?;
@@ -141,7 +141,7 @@ pub async fn tell(
     missing.extend(
         lines
             .last()
-            .and_then(|own| confirmed::entry(bucket, &status, own.epoch)),
+            .and_then(|own| confirmed::entry(store, &status, own.epoch)),
     );
     for entry in missing {
         let is_told = |one: &Entry| {
@@ -152,10 +152,10 @@ pub async fn tell(
             same && one.epoch == entry.epoch
         };
         while !told.all.iter().any(is_told) {
-            let found = if create(bucket, LedgerFile::Epoch(told.next), &entry).await? {
+            let found = if create(store, LedgerFile::Epoch(told.next), &entry).await? {
                 vec![entry.clone()]
             } else {
-                entries_at(bucket, told.next).await?
+                entries_at(store, told.next).await?
             };
             told.next += u64::from(!found.is_empty());
             told.all.extend(found);
@@ -168,7 +168,7 @@ pub async fn tell(
 pub struct Newest {
     /// The path.
     pub parts: Vec<Part>,
-    /// Whether none of these branches was started by a device restored from the bucket.
+    /// Whether none of these branches was started by a device restored from the backup.
     pub by_survivors: bool,
     /// Descriptions of the other branches that are still in use.
     pub others: Vec<String>,
@@ -176,12 +176,12 @@ pub struct Newest {
 
 /// The path from the founding block to the newest branch that holds blocks.
 pub async fn newest(
-    bucket: &Bucket,
+    store: &BackupStore,
     entries: &[Entry],
     household: Option<HouseholdId>,
 ) -> Result<Newest> {
     let mut known: Vec<Known> = Vec::new();
-    let confirmed = confirmed::epochs(bucket, entries);
+    let confirmed = confirmed::epochs(store, entries);
     let mut unconfirmed = Vec::new();
     for entry in entries {
         let What::EpochStart {
@@ -207,8 +207,8 @@ pub async fn newest(
             },
         };
         let folder = Some(entry.epoch.as_str());
-        let has = bucket.has_segment(folder, 0).await.map_err(bucket_error)?;
-        if !ours || twice || !has && !has_spare(bucket, folder).await? {
+        let has = store.has_segment(folder, 0).await.map_err(store_error)?;
+        if !ours || twice || !has && !has_spare(store, folder).await? {
             continue;
         }
         let left =
@@ -240,12 +240,12 @@ pub async fn newest(
     Ok(newest)
 }
 
-async fn has_spare(bucket: &Bucket, folder: Option<&str>) -> Result<bool> {
-    let spare = bucket.spare_copy(LedgerFile::Segment(folder, 0)).await;
-    Ok(spare.map_err(bucket_error)?.is_some())
+async fn has_spare(store: &BackupStore, folder: Option<&str>) -> Result<bool> {
+    let spare = store.spare_copy(LedgerFile::Segment(folder, 0)).await;
+    Ok(spare.map_err(store_error)?.is_some())
 }
 
-/// An epoch that the bucket knows.
+/// An epoch that the backup knows.
 struct Known {
     line: EpochId,
     fork: Height,

@@ -1,4 +1,4 @@
-//! Messages about the bucket and the ledger in it.
+//! Messages about the backup and the ledger in it.
 
 kinfolio_messages::messages! {
     FULL = "the backup {bucket} is full: free some space there, or raise its quota";

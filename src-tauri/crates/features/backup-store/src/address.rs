@@ -7,33 +7,33 @@ use std::str::FromStr;
 use object_store::path::Path;
 use url::Url;
 
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
 use crate::folder_url::{escaped, folder_at, is_of_other_system, portable};
 
 /// Longest address in bytes. The ledger repeats it in each entry about the bucket.
 const ADDRESS_BYTES_MAX: usize = 100;
 
 /// A bucket's address: an absolute path, `file:///folder`, `az://container/prefix` or `s3://bucket/prefix`.
-/// Contains no secrets: those are in the variables passed to [`crate::Bucket::open`].
+/// Contains no secrets: those are in the variables passed to [`crate::BackupStore::open`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Address {
-    pub(crate) place: Place,
+    pub(crate) place: Storage,
     /// The prefix of all objects. Empty for the whole bucket.
     pub(crate) prefix: Path,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Place {
+pub(crate) enum Storage {
     Folder(PathBuf),
     Azure(String),
     S3(String),
 }
 
 impl FromStr for Address {
-    type Err = BucketError;
+    type Err = BackupStoreError;
 
-    fn from_str(text: &str) -> Result<Self, BucketError> {
-        let bad = |reason| BucketError::BadAddress { reason };
+    fn from_str(text: &str) -> Result<Self, BackupStoreError> {
+        let bad = |reason| BackupStoreError::BadAddress { reason };
         let of_path = Url::from_file_path(text.trim());
         // Parsing it again resolves `..`.
         let url = Url::parse(of_path.as_ref().map_or(text.trim(), Url::as_str))
@@ -64,12 +64,12 @@ impl FromStr for Address {
             }
             ("file", _) => {
                 return short(Self {
-                    place: Place::Folder(folder_at(&url)),
+                    place: Storage::Folder(folder_at(&url)),
                     prefix: Path::default(),
                 });
             }
-            ("az", false) => Place::Azure(host),
-            ("s3", false) => Place::S3(host),
+            ("az", false) => Storage::Azure(host),
+            ("s3", false) => Storage::S3(host),
             ("az", true) => return Err(bad("the container is missing: az://container/prefix")),
             ("s3", true) => return Err(bad("the bucket is missing: s3://bucket/prefix")),
             _ => return Err(bad("it must be a folder, or begin with az:// or s3://")),
@@ -81,10 +81,10 @@ impl FromStr for Address {
 }
 
 /// Checks that the address is not too long for the ledger.
-fn short(address: Address) -> Result<Address, BucketError> {
+fn short(address: Address) -> Result<Address, BackupStoreError> {
     if address.to_string().len() > ADDRESS_BYTES_MAX {
         let reason = "it is longer than 100 bytes: choose a shorter folder or prefix";
-        return Err(BucketError::BadAddress { reason });
+        return Err(BackupStoreError::BadAddress { reason });
     }
     Ok(address)
 }
@@ -92,9 +92,9 @@ fn short(address: Address) -> Result<Address, BucketError> {
 impl fmt::Display for Address {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match &self.place {
-            Place::Folder(folder) => write!(f, "file://{}", escaped(&portable(folder))),
-            Place::Azure(container) => write!(f, "az://{container}"),
-            Place::S3(bucket) => write!(f, "s3://{bucket}"),
+            Storage::Folder(folder) => write!(f, "file://{}", escaped(&portable(folder))),
+            Storage::Azure(container) => write!(f, "az://{container}"),
+            Storage::S3(backup) => write!(f, "s3://{backup}"),
         }?;
         if self.prefix.as_ref().is_empty() {
             return Ok(());
@@ -105,14 +105,14 @@ impl fmt::Display for Address {
 
 impl Address {
     pub(crate) fn is_azure(&self) -> bool {
-        matches!(self.place, Place::Azure(_))
+        matches!(self.place, Storage::Azure(_))
     }
 
     /// The local folder, if the bucket is one.
     pub fn folder(&self) -> Option<&std::path::Path> {
         match &self.place {
-            Place::Folder(folder) => Some(folder),
-            Place::Azure(_) | Place::S3(_) => None,
+            Storage::Folder(folder) => Some(folder),
+            Storage::Azure(_) | Storage::S3(_) => None,
         }
     }
 

@@ -1,14 +1,14 @@
 //! Bundles of pending edits: `pending/<label><random>` in hexadecimal. The label says what is inside, so a listing
 //! tells a device which ones it needs. No name is used twice, so writers need no conditional writes and no locks.
 //!
-//! In an encrypted bucket the folder has a hidden name, and the names in it are encrypted.
+//! In an encrypted backup the folder has a hidden name, and the names in it are encrypted.
 //!
 //! A bundle has consecutive batches of one author, in the terms of `segment.rs`: `KFBUNDLE`, version 1 (4), the
 //! device's public key (32), a list of at most one edit that it follows (author and number, 40), a list of batches, and
 //! a CRC-32C of all that (4). It is deleted once its edits are in the ledger.
 //!
 //! The label has the author, the number of the first edit (8) and the number after the last one (8). In an encrypted
-//! bucket, the label with its random bytes and the content are each encrypted like an object with the real name
+//! backup, the label with its random bytes and the content are each encrypted like an object with the real name
 //! `pending`.
 
 use bytes::Bytes;
@@ -17,14 +17,14 @@ use kinfolio_environment::random;
 use object_store::ObjectStoreExt;
 use object_store::path::Path;
 
-use crate::bucket::Bucket;
 use crate::encryption;
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
+use crate::store::BackupStore;
 
 const FOLDER: &str = "pending";
 const RANDOM_BYTES: usize = 4;
 
-/// A bundle in the bucket.
+/// A bundle in the backup.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct BundleFile {
     /// What its writer has called it.
@@ -34,10 +34,10 @@ pub struct BundleFile {
     at: Path,
 }
 
-/// Methods fail with the problem of the bucket.
-impl Bucket {
+/// Methods fail with the problem of the backup.
+impl BackupStore {
     /// All bundles. Other files in their folder are left out.
-    pub async fn bundles(&self) -> Result<Vec<BundleFile>, BucketError> {
+    pub async fn bundles(&self) -> Result<Vec<BundleFile>, BackupStoreError> {
         let folder = Path::from(FOLDER);
         let listed: Result<Vec<_>, _> =
             self.store.list(Some(&self.at(&folder))).try_collect().await;
@@ -61,7 +61,7 @@ impl Bucket {
         &self,
         label: Vec<u8>,
         bytes: Bytes,
-    ) -> Result<BundleFile, BucketError> {
+    ) -> Result<BundleFile, BackupStoreError> {
         self.is_mounted()?;
         let folder = Path::from(FOLDER);
         let name = self.seal(
@@ -84,8 +84,12 @@ impl Bucket {
         })
     }
 
-    /// Reads a bundle. It is [`BucketError::Damaged`] if it has more than `bytes_max` or cannot be decrypted.
-    pub async fn bundle(&self, file: &BundleFile, bytes_max: u64) -> Result<Bytes, BucketError> {
+    /// Reads a bundle. It is [`BackupStoreError::Damaged`] if it has more than `bytes_max` or cannot be decrypted.
+    pub async fn bundle(
+        &self,
+        file: &BundleFile,
+        bytes_max: u64,
+    ) -> Result<Bytes, BackupStoreError> {
         let folder = Path::from(FOLDER);
         if file.size > encryption::sealed_length(bytes_max) {
             return Err(self.damaged(&file.at, "it is too long"));
@@ -95,7 +99,7 @@ impl Bucket {
     }
 
     /// Deletes a bundle. Does nothing if it does not exist.
-    pub async fn delete_bundle(&self, file: &BundleFile) -> Result<(), BucketError> {
+    pub async fn delete_bundle(&self, file: &BundleFile) -> Result<(), BackupStoreError> {
         self.is_mounted()?;
         self.delete_raw(&Path::from(FOLDER), &file.at).await
     }

@@ -1,5 +1,5 @@
 //! Checkpoints of the ledger: its state at some height, for a device that is being restored. The
-//! bucket does not know their format.
+//! backup does not know their format.
 //!
 //! Each has a small manifest, `checkpoints/<number>`, which is created once and never deleted, so that
 //! the last one can be found without a list. Its content, `catalogues/<height>-<sha256>`, is
@@ -14,9 +14,9 @@ use bytes::Bytes;
 use futures_util::Stream;
 use object_store::path::Path;
 
-use crate::bucket::Bucket;
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
 use crate::fixed::{ContentObject, Verified};
+use crate::store::BackupStore;
 
 /// Identifies the content of a checkpoint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,13 +29,17 @@ pub struct Content {
     pub size: u64,
 }
 
-impl Bucket {
+impl BackupStore {
     /// Stores the manifest of a checkpoint, unless there already is one with its number. Returns
     /// whether the stored manifest is this one.
     ///
     /// # Errors
-    /// The problem with the bucket. It is then unknown whether the manifest was stored: try again.
-    pub async fn create_manifest(&self, number: u64, manifest: Bytes) -> Result<bool, BucketError> {
+    /// The problem with the backup. It is then unknown whether the manifest was stored: try again.
+    pub async fn create_manifest(
+        &self,
+        number: u64,
+        manifest: Bytes,
+    ) -> Result<bool, BackupStoreError> {
         self.is_mounted()?;
         let path = card_path(number);
         Ok(self.create(&path, manifest.clone()).await? || self.read(&path).await? == manifest)
@@ -44,26 +48,26 @@ impl Bucket {
     /// Reads a checkpoint's manifest.
     ///
     /// # Errors
-    /// [`BucketError::Missing`], or another problem with the bucket.
-    pub async fn manifest(&self, number: u64) -> Result<Bytes, BucketError> {
+    /// [`BackupStoreError::Missing`], or another problem with the backup.
+    pub async fn manifest(&self, number: u64) -> Result<Bytes, BackupStoreError> {
         self.read(&card_path(number)).await
     }
 
     /// Whether there is a manifest with this number.
     ///
     /// # Errors
-    /// The problem with the bucket.
-    pub async fn has_card(&self, number: u64) -> Result<bool, BucketError> {
+    /// The problem with the backup.
+    pub async fn has_card(&self, number: u64) -> Result<bool, BackupStoreError> {
         self.is_mounted()?;
         self.has(&card_path(number)).await
     }
 
-    /// Stores the content of a checkpoint from `bytes`, unless the bucket already holds it. When
+    /// Stores the content of a checkpoint from `bytes`, unless the backup already holds it. When
     /// this returns, the content was read back completely and is correct.
     ///
     /// # Errors
-    /// Same as [`Bucket::put_original`].
-    pub async fn put_content<S>(&self, content: Content, bytes: S) -> Result<(), BucketError>
+    /// Same as [`BackupStore::put_original`].
+    pub async fn put_content<S>(&self, content: Content, bytes: S) -> Result<(), BackupStoreError>
     where
         S: Stream<Item = io::Result<Bytes>> + Send,
     {
@@ -71,11 +75,11 @@ impl Bucket {
         let object = object(content);
         match self.verify_fixed(&object).await {
             Ok(()) => return Ok(()),
-            Err(BucketError::Missing { .. } | BucketError::Damaged { .. }) => {}
+            Err(BackupStoreError::Missing { .. } | BackupStoreError::Damaged { .. }) => {}
             Err(error) => return Err(error),
         }
         let put = self.write_fixed(&object, bytes).await;
-        if let Err(error @ BucketError::Source { .. }) = put {
+        if let Err(error @ BackupStoreError::Source { .. }) = put {
             return Err(error);
         }
         // As with originals: if two devices store it at the same time, the slower one may get an
@@ -90,16 +94,16 @@ impl Bucket {
     /// returned only if the hash is right.
     ///
     /// # Errors
-    /// Same as [`Bucket::original`].
-    pub async fn content(&self, content: Content) -> Result<Verified, BucketError> {
+    /// Same as [`BackupStore::original`].
+    pub async fn content(&self, content: Content) -> Result<Verified, BackupStoreError> {
         self.fixed(object(content)).await
     }
 
     /// Deletes the content of a checkpoint. Returns whether it existed.
     ///
     /// # Errors
-    /// The problem with the bucket.
-    pub async fn delete_content(&self, content: Content) -> Result<bool, BucketError> {
+    /// The problem with the backup.
+    pub async fn delete_content(&self, content: Content) -> Result<bool, BackupStoreError> {
         self.is_mounted()?;
         let path = object(content).path;
         if !self.has(&path).await? {

@@ -230,7 +230,7 @@ impl Observed {
         ] {
             for object in xml::elements(listing, object) {
                 let key = xml::elements(object, name).next().unwrap_or_default();
-                // The name of an original has four parts. The bucket's prefix comes before them.
+                // The name of an original has four parts. The backup's prefix comes before them.
                 let prefix_end = key.rmatch_indices('/').nth(3);
                 let at = prefix_end.map_or(key, |(slash, _)| &key[slash + 1..]);
                 if xml::elements(object, class).any(|class| ARCHIVES.contains(&class)) {

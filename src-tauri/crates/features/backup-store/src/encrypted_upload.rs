@@ -4,14 +4,14 @@ use bytes::{Bytes, BytesMut};
 use futures_util::{Stream, TryStreamExt};
 use object_store::path::Path;
 
-use crate::bucket::Bucket;
 use crate::encryption::{self, Cipher};
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
 use crate::layout::CHUNK_BYTES;
+use crate::store::BackupStore;
 
 /// An object that is being encrypted.
 pub(crate) struct Sealing {
-    bucket: Bucket,
+    backup: BackupStore,
     /// The unencrypted name.
     path: Path,
     cipher: Cipher,
@@ -25,9 +25,9 @@ pub(crate) struct Sealing {
 
 impl Sealing {
     /// `size`: the object's length in bytes.
-    pub(crate) fn new(bucket: Bucket, path: Path, size: u64, cipher: Cipher) -> Self {
+    pub(crate) fn new(backup: BackupStore, path: Path, size: u64, cipher: Cipher) -> Self {
         Self {
-            bucket,
+            backup,
             path,
             cipher,
             chunk: 0,
@@ -37,9 +37,12 @@ impl Sealing {
     }
 
     /// The encrypted chunks of `bytes`.
-    pub(crate) fn stream<S>(self, bytes: S) -> impl Stream<Item = Result<Bytes, BucketError>> + Send
+    pub(crate) fn stream<S>(
+        self,
+        bytes: S,
+    ) -> impl Stream<Item = Result<Bytes, BackupStoreError>> + Send
     where
-        S: Stream<Item = Result<Bytes, BucketError>> + Send,
+        S: Stream<Item = Result<Bytes, BackupStoreError>> + Send,
     {
         let begun = (Box::pin(bytes), self);
         futures_util::stream::try_unfold(begun, |(mut bytes, mut sealing)| async move {
@@ -56,7 +59,7 @@ impl Sealing {
             let length = sealing.kept.len().min(CHUNK_BYTES as usize);
             let chunk = sealing.kept.split_to(length);
             let sealed = sealing.cipher.seal(sealing.chunk, is_last, &chunk);
-            let sealed = sealed.map_err(|error| sealing.bucket.sealed(&sealing.path, error))?;
+            let sealed = sealed.map_err(|error| sealing.backup.sealed(&sealing.path, error))?;
             sealing.chunk += 1;
             Ok(Some((Bytes::from(sealed), (bytes, sealing))))
         })

@@ -1,4 +1,4 @@
-//! Client-side encryption. A bucket that is opened with a key receives nothing that it could read,
+//! Client-side encryption. A backup that is opened with a key receives nothing that it could read,
 //! not even names.
 //!
 //! An object is split into chunks of 1 MiB. Each is encrypted with XChaCha20-Poly1305 in the STREAM
@@ -6,12 +6,12 @@
 //! Nonce-Reuse Misuse-Resistance", 2015). A chunk's nonce contains its number and whether it is the
 //! last one, so that no chunk can be modified, left out, moved or cut off. The object's name is
 //! authenticated, so that no object can replace another one. Each chunk can be decrypted
-//! separately. The keys are derived from the bucket's key with HKDF-SHA256 (RFC 5869). An object's
+//! separately. The keys are derived from the backup's key with HKDF-SHA256 (RFC 5869). An object's
 //! name is the HMAC-SHA256 of the real name.
 //!
 //! An object consists of a header of 35 bytes and its chunks, each 16 bytes longer than its
 //! content. The header is `kinfolio`, 8 bytes that identify the key, and 19 bytes of nonce. The
-//! bucket can still see how many objects there are, how long they are, and when they are written
+//! backup can still see how many objects there are, how long they are, and when they are written
 //! and deleted.
 //!
 //! When the key is replaced, names stay those of the first key. The newest key encrypts, and each
@@ -61,7 +61,7 @@ pub(crate) const HEAD_BYTES: u64 = 8 + TELL_BYTES as u64 + NONCE_BYTES as u64;
 /// Number of additional bytes in an encrypted chunk.
 pub(crate) const TAG_BYTES: u64 = 16;
 
-/// A household's keys for its buckets. Buckets that share them all use a new key at once.
+/// A household's keys for its backups. Backups that share them all use a new key at once.
 pub struct Seal {
     names: [u8; 64],
     nonces: [u8; 64],
@@ -74,7 +74,7 @@ pub(crate) struct Keys {
     /// The oldest first.
     pub(crate) replaced: Vec<ContentKey>,
     pub(crate) newest: ContentKey,
-    /// What a bucket keeps for devices that have only a replaced key.
+    /// What a backup keeps for devices that have only a replaced key.
     pub(crate) notice: Option<Bytes>,
 }
 
@@ -155,8 +155,8 @@ impl Seal {
         }
     }
 
-    /// Sets the keys that have followed the first one, the oldest first. [`Bucket::reach`](crate::Bucket::reach)
-    /// leaves `notice` in the bucket, unencrypted, for devices that lack the last of them.
+    /// Sets the keys that have followed the first one, the oldest first. [`BackupStore::reach`](crate::BackupStore::reach)
+    /// leaves `notice` in the backup, unencrypted, for devices that lack the last of them.
     pub fn set_later_keys(&self, later: &[[u8; 32]], notice: Option<Bytes>) {
         let mut keys = self.keys.write();
         let mut all: Vec<_> = keys
@@ -171,7 +171,7 @@ impl Seal {
         };
     }
 
-    /// The object's name in the bucket.
+    /// The object's name in the backup.
     pub(crate) fn name(&self, real: &Path) -> Path {
         let hex = hex::encode(mac(&self.names, real.as_ref()));
         Path::from(format!("{SEALED}/{}/{}/{hex}", &hex[0..2], &hex[2..4]))
@@ -323,7 +323,7 @@ mod tests {
         (seal, Path::from("ledger/00000000000000000000"))
     }
 
-    /// Buckets outlive versions: every encrypted object must be found and decrypted by all later
+    /// Backups outlive versions: every encrypted object must be found and decrypted by all later
     /// versions.
     #[test]
     fn encrypted_names_and_contents_are_stable() {

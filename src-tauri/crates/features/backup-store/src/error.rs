@@ -1,4 +1,4 @@
-//! Everything that can go wrong with a bucket, with what the user needs to fix it.
+//! Everything that can go wrong with a backup, with what the user needs to fix it.
 //!
 //! A store's own messages are never shown, because they may contain signatures, and its addresses
 //! may contain tokens. Only its error code and the system's connection errors are shown.
@@ -16,9 +16,9 @@ use crate::folder_url::{folder_at, is_of_other_system};
 use answers::{code, status};
 pub(crate) use answers::{is_cap, is_not_implemented};
 
-/// Why a request to a bucket failed.
+/// Why a request to a backup failed.
 #[derive(Debug, thiserror::Error)]
-pub enum BucketError {
+pub enum BackupStoreError {
     /// The address is not valid. The message does not repeat it, because it may contain a secret.
     #[error("the backup's address is not valid: {reason}; correct it {WHERE_IT_WAS_GIVEN}")]
     BadAddress {
@@ -27,11 +27,11 @@ pub enum BucketError {
     },
     /// The other settings do not match the address.
     #[error(
-        "the backup {bucket} cannot be opened: {reason}; check the credentials in the app, or the AZURE_* or AWS_* variables"
+        "the backup {backup} cannot be opened: {reason}; check the credentials in the app, or the AZURE_* or AWS_* variables"
     )]
     BadSetup {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
         /// What is wrong.
         reason: String,
     },
@@ -41,211 +41,211 @@ pub enum BucketError {
         /// Its name. Its value may be a secret.
         field: &'static str,
     },
-    /// The bucket cannot be reached.
+    /// The backup cannot be reached.
     #[error(
-        "the backup {bucket} does not answer ({detail}): check the connection and the address; everything else continues"
+        "the backup {backup} does not answer ({detail}): check the connection and the address; everything else continues"
     )]
     Unreachable {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
         /// The system's error.
         detail: String,
     },
-    /// The container, bucket or folder does not exist.
-    #[error("the backup {bucket} does not exist{}", repair(.bucket))]
+    /// The container, backup or folder does not exist.
+    #[error("the backup {backup} does not exist{}", repair(.backup))]
     NoSuchBucket {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
     },
     /// The folder at this address is not the one that was opened, or it was reset to an older
     /// state.
     #[error(
-        "the contents of {bucket} have changed: a disk was removed, or its files were replaced. Kinfolio checks it again automatically"
+        "the contents of {backup} have changed: a disk was removed, or its files were replaced. Kinfolio checks it again automatically"
     )]
     Replaced {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
     },
     /// No credentials are set. No request was sent.
     #[error(
-        "this device has no credentials for the backup {bucket}: enter them in the app, or {how}"
+        "this device has no credentials for the backup {backup}: enter them in the app, or {how}"
     )]
     NoCredentials {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
         /// How to give some.
         how: &'static str,
     },
-    /// The bucket is in another region than the one that is set.
+    /// The backup is in another region than the one that is set.
     #[error(
-        "the backup {bucket} is in another region: set AWS_REGION to {}, correct AWS_ENDPOINT if it is set, and start again; or correct the credentials in the app",
+        "the backup {backup} is in another region: set AWS_REGION to {}, correct AWS_ENDPOINT if it is set, and start again; or correct the credentials in the app",
         .region.as_deref().unwrap_or("the bucket's region")
     )]
     WrongRegion {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
         /// Its region, if the store has named it.
         region: Option<String>,
     },
     /// The time in the request is too far from the store's.
     #[error(
-        "the backup {bucket} refuses this device, because their clocks are too far apart: set this device's clock and time zone"
+        "the backup {backup} refuses this device, because their clocks are too far apart: set this device's clock and time zone"
     )]
     ClockSkew {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
     },
     /// The credentials do not allow deletions.
     #[error(
-        "the backup {bucket} does not permit deleting ({detail}), so purged photos stay there: give this device the permission to delete there"
+        "the backup {backup} does not permit deleting ({detail}), so purged photos stay there: give this device the permission to delete there"
     )]
     DeleteDenied {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
         /// The store's error code.
         detail: String,
     },
     /// The object is in a storage class that cannot be read directly.
     #[error(
-        "{object} in the backup {bucket} is archived and cannot be read: restore it in your provider's console, and turn off the lifecycle rule that archives it"
+        "{object} in the backup {backup} is archived and cannot be read: restore it in your provider's console, and turn off the lifecycle rule that archives it"
     )]
     Archived {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
         /// The object.
         object: String,
     },
     /// A retention period or a legal hold protects the object.
     #[error(
-        "an object lock in the backup {bucket} keeps files from being deleted or replaced, so purged photos stay there: wait until the lock ends, or remove it"
+        "an object lock in the backup {backup} keeps files from being deleted or replaced, so purged photos stay there: wait until the lock ends, or remove it"
     )]
     Locked {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
     },
-    /// S3 accepts uploads to a bucket with object lock only with a checksum.
+    /// S3 accepts uploads to a backup with object lock only with a checksum.
     #[error(
-        "the backup {bucket} has object lock turned on and accepts only uploads with a checksum: set AWS_CHECKSUM_ALGORITHM=sha256 and start again"
+        "the backup {backup} has object lock turned on and accepts only uploads with a checksum: set AWS_CHECKSUM_ALGORITHM=sha256 and start again"
     )]
     LockNeedsChecksum {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
     },
     /// The store does not accept the credentials.
     #[error(
-        "the backup {bucket} refuses the credentials ({detail}): they are missing, wrong or expired; enter them in the app, or set the AZURE_* or AWS_* variables and start again"
+        "the backup {backup} refuses the credentials ({detail}): they are missing, wrong or expired; enter them in the app, or set the AZURE_* or AWS_* variables and start again"
     )]
     Credentials {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
         /// The store's error code.
         detail: String,
     },
     /// The credentials are valid, but do not allow this request.
     #[error(
-        "the backup {bucket} does not permit this ({detail}): allow these credentials to read, write and list there"
+        "the backup {backup} does not permit this ({detail}): allow these credentials to read, write and list there"
     )]
     Denied {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
         /// The store's error code.
         detail: String,
     },
-    /// The bucket has no free space.
-    #[error("the backup {bucket} is full: free some space there, or raise its quota")]
+    /// The backup has no free space.
+    #[error("the backup {backup} is full: free some space there, or raise its quota")]
     Full {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
     },
     /// The account has reached a limit of stored bytes, or of a day's downloads or requests.
     #[error(
-        "the account of the backup {bucket} has reached a cap on storage, downloads or requests: raise the cap at your provider. A daily cap also ends by itself, and the backup then continues"
+        "the account of the backup {backup} has reached a cap on storage, downloads or requests: raise the cap at your provider. A daily cap also ends by itself, and the backup then continues"
     )]
     Capped {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
     },
     /// The object does not exist.
-    #[error("the backup {bucket} does not hold {object}")]
+    #[error("the backup {backup} does not hold {object}")]
     Missing {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
         /// The object.
         object: String,
     },
     /// The object's content does not match its name.
     #[error(
-        "{object} in the backup {bucket} is damaged: {reason}; a device that has it will store it again"
+        "{object} in the backup {backup} is damaged: {reason}; a device that has it will store it again"
     )]
     Damaged {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
         /// The object.
         object: String,
         /// In which way.
         reason: String,
     },
     /// The data to store could not be read, or does not match its name.
-    #[error("{object} cannot be stored in the backup {bucket}: {source}")]
+    #[error("{object} cannot be stored in the backup {backup}: {source}")]
     Source {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
         /// The object.
         object: String,
         /// The error while reading it.
         source: io::Error,
     },
-    /// The bucket is encrypted, and no key was given.
-    #[error("the backup {bucket} is encrypted: enter the household's recovery key")]
+    /// The backup is encrypted, and no key was given.
+    #[error("the backup {backup} is encrypted: enter the household's recovery key")]
     Encrypted {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
     },
-    /// The bucket is encrypted with another key.
+    /// The backup is encrypted with another key.
     #[error(
-        "the backup {bucket} is encrypted with another recovery key: check the key and the address, which may belong to another household"
+        "the backup {backup} is encrypted with another recovery key: check the key and the address, which may belong to another household"
     )]
     WrongKey {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
     },
     /// The household has a newer key.
     #[error(
-        "the recovery key of the backup {bucket} was replaced: use the new one. A device gets it when it meets another device of the household"
+        "the recovery key of the backup {backup} was replaced: use the new one. A device gets it when it meets another device of the household"
     )]
     KeyReplaced {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
     },
-    /// The bucket should be encrypted, but contains unencrypted data.
+    /// The backup should be encrypted, but contains unencrypted data.
     #[error(
-        "the backup {bucket} should be encrypted, but it already contains unencrypted data, so nothing more is stored there: choose a new, empty location (`kinfolio household --bucket URL --encrypt-bucket yes`), or keep this one unencrypted (`--encrypt-bucket no`; if KINFOLIO_BUCKET_ENCRYPTED is set, unset it)"
+        "the backup {backup} should be encrypted, but it already contains unencrypted data, so nothing more is stored there: choose a new, empty location (`kinfolio household --bucket URL --encrypt-bucket yes`), or keep this one unencrypted (`--encrypt-bucket no`; if KINFOLIO_BUCKET_ENCRYPTED is set, unset it)"
     )]
     NotEncrypted {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
     },
-    /// The bucket should not be encrypted, but contains encrypted data.
+    /// The backup should not be encrypted, but contains encrypted data.
     #[error(
-        "the backup {bucket} should not be encrypted, but it already contains encrypted data, which stays encrypted: choose a new, empty location (`kinfolio household --bucket URL --encrypt-bucket no`), or keep this one encrypted (`--encrypt-bucket yes`)"
+        "the backup {backup} should not be encrypted, but it already contains encrypted data, which stays encrypted: choose a new, empty location (`kinfolio household --bucket URL --encrypt-bucket no`), or keep this one encrypted (`--encrypt-bucket yes`)"
     )]
     NotPlain {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
     },
     /// The store does not support compare-and-swap.
     #[error(
-        "the backup {bucket} cannot vote, because its store does not support conditional writes (a folder never does). It can still hold the originals and the ledger. For a vote, use Azure Blob Storage or Amazon S3, or run `kinfolio serve` on the NAS and let it vote as a device"
+        "the backup {backup} cannot vote, because its store does not support conditional writes (a folder never does). It can still hold the originals and the ledger. For a vote, use Azure Blob Storage or Amazon S3, or run `kinfolio serve` on the NAS and let it vote as a device"
     )]
     CannotVote {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
     },
     /// Any other error.
-    #[error("the backup {bucket} failed ({detail}): try again later")]
+    #[error("the backup {backup} failed ({detail}): try again later")]
     Failed {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
         /// The details that can be shown.
         detail: String,
     },
@@ -255,14 +255,14 @@ pub enum BucketError {
 const WHERE_IT_WAS_GIVEN: &str =
     "where you set it: in the command, in KINFOLIO_BUCKET_URL, or in the household's settings";
 
-/// What to do if the bucket does not exist.
-fn repair(bucket: &str) -> String {
-    let url = Url::parse(bucket);
+/// What to do if the backup does not exist.
+fn repair(backup: &str) -> String {
+    let url = Url::parse(backup);
     if url.is_ok_and(|url| url.scheme() == "file" && is_of_other_system(&folder_at(&url))) {
         return " or is not mounted: connect its disk. It has another path on this PC, so you may have to choose the \
             same folder here once, in the app or with `kinfolio household --bucket`".to_owned();
     }
-    let made = if bucket.starts_with("file:") {
+    let made = if backup.starts_with("file:") {
         " or is not mounted: mount its disk or create that folder"
     } else {
         ": create it"
@@ -270,9 +270,9 @@ fn repair(bucket: &str) -> String {
     format!("{made}, or correct the address {WHERE_IT_WAS_GIVEN}")
 }
 
-impl BucketError {
-    /// Whether the error concerns the whole bucket, so that it may help to wait or to fix the
-    /// bucket. All other errors concern a single object.
+impl BackupStoreError {
+    /// Whether the error concerns the whole backup, so that it may help to wait or to fix the
+    /// backup. All other errors concern a single object.
     pub fn is_about_all(&self) -> bool {
         !matches!(
             self,
@@ -293,80 +293,80 @@ impl BucketError {
             | Self::Unreachable { .. }
             | Self::Replaced { .. }
             | Self::Source { .. } => false,
-            Self::NoSuchBucket { bucket }
-            | Self::WrongRegion { bucket, .. }
-            | Self::ClockSkew { bucket }
-            | Self::DeleteDenied { bucket, .. }
-            | Self::Archived { bucket, .. }
-            | Self::Locked { bucket }
-            | Self::LockNeedsChecksum { bucket }
-            | Self::Credentials { bucket, .. }
-            | Self::Denied { bucket, .. }
-            | Self::Full { bucket }
-            | Self::Capped { bucket }
-            | Self::Missing { bucket, .. }
-            | Self::Damaged { bucket, .. }
-            | Self::Encrypted { bucket }
-            | Self::WrongKey { bucket }
-            | Self::KeyReplaced { bucket }
-            | Self::NotEncrypted { bucket }
-            | Self::NotPlain { bucket }
-            | Self::CannotVote { bucket }
-            | Self::Failed { bucket, .. } => !bucket.starts_with("file:"),
+            Self::NoSuchBucket { backup }
+            | Self::WrongRegion { backup, .. }
+            | Self::ClockSkew { backup }
+            | Self::DeleteDenied { backup, .. }
+            | Self::Archived { backup, .. }
+            | Self::Locked { backup }
+            | Self::LockNeedsChecksum { backup }
+            | Self::Credentials { backup, .. }
+            | Self::Denied { backup, .. }
+            | Self::Full { backup }
+            | Self::Capped { backup }
+            | Self::Missing { backup, .. }
+            | Self::Damaged { backup, .. }
+            | Self::Encrypted { backup }
+            | Self::WrongKey { backup }
+            | Self::KeyReplaced { backup }
+            | Self::NotEncrypted { backup }
+            | Self::NotPlain { backup }
+            | Self::CannotVote { backup }
+            | Self::Failed { backup, .. } => !backup.starts_with("file:"),
         }
     }
 
     /// Converts a store's error about `object`.
-    pub(crate) fn of(bucket: &str, object: &str, error: &object_store::Error) -> Self {
-        let bucket = bucket.to_owned();
+    pub(crate) fn of(backup: &str, object: &str, error: &object_store::Error) -> Self {
+        let backup = backup.to_owned();
         let said = error.to_string();
         let code = code(&said);
         if let Some(code) = code
-            && let Some(known) = Self::by_code(&bucket, object, code, &said)
+            && let Some(known) = Self::by_code(&backup, object, code, &said)
         {
             return known;
         }
         if let Some(full) = system(error).filter(is_disk_full) {
             drop(full);
-            return Self::Full { bucket };
+            return Self::Full { backup };
         }
         let detail = code.unwrap_or("no error code").to_owned();
         match error {
             object_store::Error::NotFound { .. } => Self::Missing {
-                bucket,
+                backup,
                 object: object.to_owned(),
             },
-            object_store::Error::Unauthenticated { .. } => Self::Credentials { bucket, detail },
-            object_store::Error::PermissionDenied { .. } => Self::Denied { bucket, detail },
-            other => Self::of_connection(bucket, other, code),
+            object_store::Error::Unauthenticated { .. } => Self::Credentials { backup, detail },
+            object_store::Error::PermissionDenied { .. } => Self::Denied { backup, detail },
+            other => Self::of_connection(backup, other, code),
         }
     }
 
     /// The same error of a request that deletes.
     pub(crate) fn of_deletion(self) -> Self {
         match self {
-            Self::Denied { bucket, detail } => Self::DeleteDenied { bucket, detail },
+            Self::Denied { backup, detail } => Self::DeleteDenied { backup, detail },
             other => other,
         }
     }
 
-    fn of_connection(bucket: String, error: &object_store::Error, code: Option<&str>) -> Self {
+    fn of_connection(backup: String, error: &object_store::Error, code: Option<&str>) -> Self {
         let system = system(error);
         if let Some(error) = &system
             && error.kind() == io::ErrorKind::PermissionDenied
         {
             let detail = "the system denies access".to_owned();
-            return Self::Denied { bucket, detail };
+            return Self::Denied { backup, detail };
         }
         let words = system.map(|error| error.to_string());
         match http(error) {
             Some(HttpErrorKind::Connect) => Self::Unreachable {
-                bucket,
+                backup,
                 detail: words.unwrap_or_else(|| "no connection".to_owned()),
             },
             Some(HttpErrorKind::Timeout | HttpErrorKind::Interrupted | HttpErrorKind::Request) => {
                 Self::Unreachable {
-                    bucket,
+                    backup,
                     detail: words.unwrap_or_else(|| "the request took too long".to_owned()),
                 }
             }
@@ -376,11 +376,11 @@ impl BucketError {
                 match (code, &status) {
                     // The service that issues credentials also returns this if none are set.
                     (None, Some(detail)) if refused(detail) => Self::Credentials {
-                        bucket,
+                        backup,
                         detail: detail.clone(),
                     },
                     _ => Self::Failed {
-                        bucket,
+                        backup,
                         detail: code
                             .map(str::to_owned)
                             .or(words)

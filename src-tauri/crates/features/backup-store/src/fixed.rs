@@ -10,9 +10,9 @@ use object_store::path::Path;
 use object_store::{ObjectStoreExt, WriteMultipart};
 use ring::digest::{Context, SHA256};
 
-use crate::bucket::Bucket;
 use crate::encrypted_upload::Sealing;
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
+use crate::store::BackupStore;
 
 /// Size of a part of a large object. Objects up to this size are uploaded in one request.
 const PART_BYTES: usize = 8 << 20;
@@ -22,7 +22,7 @@ const PART_BYTES: usize = 8 << 20;
 const PARTS_AT_ONCE: usize = 2;
 
 /// Verified bytes, piece by piece.
-pub type Verified = BoxStream<'static, Result<Bytes, BucketError>>;
+pub type Verified = BoxStream<'static, Result<Bytes, BackupStoreError>>;
 
 /// An object and its expected content.
 #[derive(Clone, Debug)]
@@ -35,14 +35,14 @@ pub(crate) struct ContentObject {
     pub(crate) size: u64,
 }
 
-impl Bucket {
+impl BackupStore {
     /// Writes an object, and replaces an existing one. Writes nothing if `bytes` do not match it. A
     /// small object that exists and is correct is left unchanged.
     pub(crate) async fn write_fixed<S>(
         &self,
         object: &ContentObject,
         bytes: S,
-    ) -> Result<(), BucketError>
+    ) -> Result<(), BackupStoreError>
     where
         S: Stream<Item = io::Result<Bytes>> + Send,
     {
@@ -69,7 +69,10 @@ impl Bucket {
     }
 
     /// Reads the whole object back, and checks its length and its hash.
-    pub(crate) async fn verify_fixed(&self, object: &ContentObject) -> Result<(), BucketError> {
+    pub(crate) async fn verify_fixed(
+        &self,
+        object: &ContentObject,
+    ) -> Result<(), BackupStoreError> {
         let mut bytes = self.fixed(object.clone()).await?;
         while bytes.try_next().await?.is_some() {}
         Ok(())
@@ -77,14 +80,14 @@ impl Bucket {
 
     /// Reads a whole object. Its hash is checked as it arrives, and the last piece is returned only
     /// if the hash is right. So a reader that gets to the end has the correct object.
-    pub(crate) async fn fixed(&self, object: ContentObject) -> Result<Verified, BucketError> {
+    pub(crate) async fn fixed(&self, object: ContentObject) -> Result<Verified, BackupStoreError> {
         let size = object.size;
         let bytes = match &self.seal {
             Some(seal) => self.opened(seal, &object, 0..size).await?,
             None => self.stored(&object.path, size).await?,
         };
         let begun = Arriving {
-            bucket: self.clone(),
+            backup: self.clone(),
             left: size,
             object,
             hasher: Context::new(&SHA256),
@@ -96,15 +99,19 @@ impl Bucket {
     }
 
     /// Reads an object as it is stored. Checks only that it has `size` bytes.
-    pub(crate) async fn stored(&self, path: &Path, size: u64) -> Result<Verified, BucketError> {
+    pub(crate) async fn stored(
+        &self,
+        path: &Path,
+        size: u64,
+    ) -> Result<Verified, BackupStoreError> {
         let found = self.store.get(&self.at(path)).await;
         let found = found.map_err(|error| self.error(path, &error))?;
         self.check_length(path, found.meta.size, size)?;
-        let bucket = self.clone();
+        let backup = self.clone();
         let at = path.clone();
         let bytes = found
             .into_stream()
-            .map_err(move |error| bucket.error(&at, &error));
+            .map_err(move |error| backup.error(&at, &error));
         Ok(bytes.fuse().boxed())
     }
 
@@ -113,7 +120,7 @@ impl Bucket {
         path: &Path,
         found: u64,
         expected: u64,
-    ) -> Result<(), BucketError> {
+    ) -> Result<(), BackupStoreError> {
         if found == expected {
             return Ok(());
         }
@@ -126,14 +133,14 @@ impl Bucket {
         &self,
         object: &ContentObject,
         bytes: S,
-    ) -> impl Stream<Item = Result<Bytes, BucketError>> + Send + use<S>
+    ) -> impl Stream<Item = Result<Bytes, BackupStoreError>> + Send + use<S>
     where
         S: Stream<Item = io::Result<Bytes>> + Send,
     {
-        let bucket = self.name.clone();
+        let backup = self.name.clone();
         let ContentObject { path, sha256, size } = object.clone();
-        let source = move |source| BucketError::Source {
-            bucket: bucket.to_string(),
+        let source = move |source| BackupStoreError::Source {
+            backup: backup.to_string(),
             object: path.to_string(),
             source,
         };
@@ -155,9 +162,9 @@ impl Bucket {
         })
     }
 
-    async fn put_in_parts<S>(&self, path: &Path, bytes: S) -> Result<(), BucketError>
+    async fn put_in_parts<S>(&self, path: &Path, bytes: S) -> Result<(), BackupStoreError>
     where
-        S: Stream<Item = Result<Bytes, BucketError>> + Send,
+        S: Stream<Item = Result<Bytes, BackupStoreError>> + Send,
     {
         let failed = |error| self.error_writing(path, &error);
         let upload = self
@@ -211,7 +218,7 @@ impl Drop for Unfinished {
 
 /// An object that is being downloaded.
 struct Arriving {
-    bucket: Bucket,
+    backup: BackupStore,
     object: ContentObject,
     left: u64,
     hasher: Context,
@@ -223,7 +230,7 @@ struct Arriving {
 }
 
 impl Arriving {
-    async fn next(mut self) -> Result<Option<(Bytes, Self)>, BucketError> {
+    async fn next(mut self) -> Result<Option<(Bytes, Self)>, BackupStoreError> {
         loop {
             match self.bytes.try_next().await? {
                 Some(piece) => {
@@ -252,7 +259,7 @@ impl Arriving {
         }
     }
 
-    fn damaged(&self, reason: &str) -> BucketError {
-        self.bucket.damaged(&self.object.path, reason)
+    fn damaged(&self, reason: &str) -> BackupStoreError {
+        self.backup.damaged(&self.object.path, reason)
     }
 }

@@ -10,14 +10,14 @@ use bytes::Bytes;
 use kinfolio_common::platform::{System, inherit_access};
 use object_store::path::Path;
 
-use crate::bucket::Bucket;
-use crate::error::{self, BucketError};
+use crate::error::{self, BackupStoreError};
 use crate::folder_store::store_error;
+use crate::store::BackupStore;
 
 /// The file that a writer locks.
 const LOCK: &str = "kinfolio-lock";
 
-impl Bucket {
+impl BackupStore {
     /// Creates a small object in the folder. Returns false if it already exists.
     pub(crate) async fn create_in_folder(
         &self,
@@ -25,7 +25,7 @@ impl Bucket {
         real: &Path,
         at: &Path,
         bytes: Bytes,
-    ) -> Result<bool, BucketError> {
+    ) -> Result<bool, BackupStoreError> {
         let lacks_links = &self.abilities.lacks_links;
         if !lacks_links.load(Ordering::Relaxed) {
             match self.put_conditionally(at, bytes.clone()).await {
@@ -35,7 +35,7 @@ impl Bucket {
                 created => return created.map_err(|error| self.error_writing(real, &error)),
             }
         }
-        let bucket = self.clone();
+        let backup = self.clone();
         let folder = folder.to_path_buf();
         let path = real.clone();
         let at = at.clone();
@@ -44,9 +44,9 @@ impl Bucket {
         let writing = tokio::spawn(async move {
             let locked = tokio::task::spawn_blocking(move || lock(&folder)).await;
             let locked = locked.map_err(io::Error::from).flatten();
-            let _lock = locked.map_err(|error| bucket.of_system(&path, error))?;
-            bucket.is_mounted()?;
-            bucket.put_if_missing(&path, &at, bytes).await
+            let _lock = locked.map_err(|error| backup.of_system(&path, error))?;
+            backup.is_mounted()?;
+            backup.put_if_missing(&path, &at, bytes).await
         });
         let ended = writing.await;
         let created = ended.map_err(|error| self.of_system(real, error.into()))??;
@@ -54,7 +54,7 @@ impl Bucket {
         Ok(created)
     }
 
-    fn of_system(&self, path: &Path, error: io::Error) -> BucketError {
+    fn of_system(&self, path: &Path, error: io::Error) -> BackupStoreError {
         self.error_writing(path, &store_error(error))
     }
 }

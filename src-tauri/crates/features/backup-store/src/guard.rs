@@ -1,4 +1,4 @@
-//! Recognises a bucket's folder by the files that were seen in it. [`crate::mark`] says when that is checked.
+//! Recognises a backup's folder by the files that were seen in it. [`crate::mark`] says when that is checked.
 
 use std::path::PathBuf;
 use std::sync::Arc;

@@ -17,10 +17,10 @@ use object_store::{Attribute, Attributes, MultipartUpload, ObjectStore};
 use reqwest::header::HeaderMap;
 use url::{Host, Url};
 
-use crate::bucket::Bucket;
 use crate::cloud::Signing;
 use crate::connection::{clock_difference, header, is_skewed};
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
+use crate::store::BackupStore;
 
 const LINKS: &str = "links";
 const PAGE: &str = "index.html";
@@ -54,15 +54,15 @@ pub enum Obstacle {
 /// The folder of one link.
 #[derive(Clone, Debug)]
 pub struct LinkFolder {
-    bucket: Bucket,
+    backup: BackupStore,
     path: Path,
 }
 
-impl Bucket {
+impl BackupStore {
     /// The folder of the link with this id, which expires at this Unix second. `None` if the bucket is in no cloud.
     pub fn link_folder(&self, id: &[u8], expires_s: i64) -> Option<LinkFolder> {
         self.cloud.as_ref().map(|_| LinkFolder {
-            bucket: self.clone(),
+            backup: self.clone(),
             path: Path::from(format!("{LINKS}/{expires_s}-{}", hex::encode(id))),
         })
     }
@@ -73,29 +73,29 @@ impl LinkFolder {
     ///
     /// # Errors
     /// The problem with the bucket.
-    pub async fn put_page(&self, html: Bytes) -> Result<(), BucketError> {
+    pub async fn put_page(&self, html: Bytes) -> Result<(), BackupStoreError> {
         let path = self.file(PAGE);
         let options = attributes("text/html; charset=utf-8").into();
         let put = self
-            .bucket
+            .backup
             .store
             .put_opts(&path, html.into(), options)
             .await;
         put.map(drop)
-            .map_err(|error| self.bucket.error_writing(&path, &error))
+            .map_err(|error| self.backup.error_writing(&path, &error))
     }
 
     /// Writes a file. Only one part of it is in memory at a time.
     ///
     /// # Errors
-    /// [`BucketError::Source`] if `pieces` fails, or the problem with the bucket.
+    /// [`BackupStoreError::Source`] if `pieces` fails, or the problem with the bucket.
     pub async fn put(
         &self,
         name: &str,
         pieces: BoxStream<'_, io::Result<Bytes>>,
-    ) -> Result<(), BucketError> {
+    ) -> Result<(), BackupStoreError> {
         let path = self.file(name);
-        let failed = |error| self.bucket.error_writing(&path, &error);
+        let failed = |error| self.backup.error_writing(&path, &error);
         let attributes = attributes("application/octet-stream");
         let mut parts = Parts {
             pieces: pieces.fuse().boxed(),
@@ -104,13 +104,13 @@ impl LinkFolder {
         let first = self.next_part(&path, &mut parts).await?;
         if first.len() < PART_BYTES {
             let put = self
-                .bucket
+                .backup
                 .store
                 .put_opts(&path, first.into(), attributes.into());
             return put.await.map(drop).map_err(failed);
         }
         let upload = self
-            .bucket
+            .backup
             .store
             .put_multipart_opts(&path, attributes.into());
         let mut upload = upload.await.map_err(failed)?;
@@ -128,8 +128,8 @@ impl LinkFolder {
         upload: &mut dyn MultipartUpload,
         first: Bytes,
         mut parts: Parts<'_>,
-    ) -> Result<(), BucketError> {
-        let failed = |error| self.bucket.error_writing(path, &error);
+    ) -> Result<(), BackupStoreError> {
+        let failed = |error| self.backup.error_writing(path, &error);
         let mut part = first;
         while !part.is_empty() {
             upload.put_part(part.into()).await.map_err(failed)?;
@@ -139,9 +139,13 @@ impl LinkFolder {
     }
 
     /// The next part of a file. It is shorter than [`PART_BYTES`] only at the end.
-    async fn next_part(&self, path: &Path, parts: &mut Parts<'_>) -> Result<Bytes, BucketError> {
-        let unreadable = |source| BucketError::Source {
-            bucket: self.bucket.name.to_string(),
+    async fn next_part(
+        &self,
+        path: &Path,
+        parts: &mut Parts<'_>,
+    ) -> Result<Bytes, BackupStoreError> {
+        let unreadable = |source| BackupStoreError::Source {
+            backup: self.backup.name.to_string(),
             object: path.to_string(),
             source,
         };
@@ -209,10 +213,10 @@ impl LinkFolder {
     ///
     /// # Errors
     /// The problem with the bucket.
-    pub async fn is_empty(&self) -> Result<bool, BucketError> {
-        let first = self.bucket.store.list(Some(&self.path)).try_next().await;
+    pub async fn is_empty(&self) -> Result<bool, BackupStoreError> {
+        let first = self.backup.store.list(Some(&self.path)).try_next().await;
         Ok(first
-            .map_err(|error| self.bucket.error_all(&error))?
+            .map_err(|error| self.backup.error_all(&error))?
             .is_none())
     }
 
@@ -220,7 +224,7 @@ impl LinkFolder {
     ///
     /// # Errors
     /// The cloud does not answer.
-    pub async fn try_page(&self, url: &Url) -> Result<Option<Obstacle>, BucketError> {
+    pub async fn try_page(&self, url: &Url) -> Result<Option<Obstacle>, BackupStoreError> {
         let Ok(signing) = self.signing() else {
             return Ok(Some(Obstacle::CannotSign));
         };
@@ -247,10 +251,10 @@ impl LinkFolder {
         Ok(is_public.then_some(Obstacle::Public))
     }
 
-    async fn fetch(&self, signing: &Signing, url: &Url) -> Result<HttpResponse, BucketError> {
+    async fn fetch(&self, signing: &Signing, url: &Url) -> Result<HttpResponse, BackupStoreError> {
         // The reason of a failure can contain the signature.
-        let unreachable = || BucketError::Unreachable {
-            bucket: self.bucket.name.to_string(),
+        let unreachable = || BackupStoreError::Unreachable {
+            backup: self.backup.name.to_string(),
             detail: "no connection".to_owned(),
         };
         let mut request = HttpRequest::new(HttpRequestBody::empty());
@@ -266,7 +270,7 @@ impl LinkFolder {
     ///
     /// # Errors
     /// The problem with the bucket.
-    pub async fn delete(&self, names: &[String]) -> Result<(), BucketError> {
+    pub async fn delete(&self, names: &[String]) -> Result<(), BackupStoreError> {
         self.delete_objects(names.iter().map(|name| self.file(name)).collect())
             .await
     }
@@ -275,20 +279,20 @@ impl LinkFolder {
     ///
     /// # Errors
     /// The problem with the bucket.
-    pub async fn delete_all(&self) -> Result<(), BucketError> {
+    pub async fn delete_all(&self) -> Result<(), BackupStoreError> {
         let listed = self
-            .bucket
+            .backup
             .store
             .list(Some(&self.path))
             .map_ok(|found| found.location);
         let paths = listed
             .try_collect()
             .await
-            .map_err(|error| self.bucket.error_all(&error))?;
+            .map_err(|error| self.backup.error_all(&error))?;
         self.delete_objects(paths).await?;
         // Nobody can read the parts of an unfinished upload, and not every key may list them.
         let _ = self
-            .bucket
+            .backup
             .abort_uploads(&self.path, |at, _| at.prefix_matches(&self.path))
             .await;
         Ok(())
@@ -299,14 +303,14 @@ impl LinkFolder {
     ///
     /// # Errors
     /// The problem with the bucket.
-    pub async fn delete_expired_neighbours(&self, now_s: i64) -> Result<(), BucketError> {
+    pub async fn delete_expired_neighbours(&self, now_s: i64) -> Result<(), BackupStoreError> {
         let listed = self
-            .bucket
+            .backup
             .store
             .list_with_delimiter(Some(&Path::from(LINKS)))
             .await;
         for path in listed
-            .map_err(|error| self.bucket.error_all(&error))?
+            .map_err(|error| self.backup.error_all(&error))?
             .common_prefixes
         {
             if path
@@ -314,23 +318,23 @@ impl LinkFolder {
                 .and_then(end_of)
                 .is_some_and(|end| end < now_s)
             {
-                let bucket = self.bucket.clone();
-                Self { bucket, path }.delete_all().await?;
+                let backup = self.backup.clone();
+                Self { backup, path }.delete_all().await?;
             }
         }
         Ok(())
     }
 
-    async fn delete_objects(&self, paths: Vec<Path>) -> Result<(), BucketError> {
+    async fn delete_objects(&self, paths: Vec<Path>) -> Result<(), BackupStoreError> {
         let mut deleted = self
-            .bucket
+            .backup
             .store
             .delete_stream(stream::iter(paths).map(Ok).boxed());
         while let Some(result) = deleted.next().await {
             match result {
                 Ok(_) | Err(object_store::Error::NotFound { .. }) => {}
                 Err(error) => {
-                    return Err(self.bucket.error_writing(&self.path, &error).of_deletion());
+                    return Err(self.backup.error_writing(&self.path, &error).of_deletion());
                 }
             }
         }
@@ -342,7 +346,7 @@ impl LinkFolder {
     }
 
     fn signing(&self) -> Result<&Signing, Obstacle> {
-        let cloud = self.bucket.cloud.as_ref();
+        let cloud = self.backup.cloud.as_ref();
         cloud
             .and_then(|cloud| cloud.signing.as_ref())
             .ok_or(Obstacle::CannotSign)

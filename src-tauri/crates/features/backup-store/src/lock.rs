@@ -1,13 +1,13 @@
-//! Tells whether a bucket is encrypted, and with which key. The object `encrypted` says so in one request. If it is
+//! Tells whether a backup is encrypted, and with which key. The object `encrypted` says so in one request. If it is
 //! missing or damaged, the headers of the other objects say the same.
 
 use futures_util::{StreamExt, TryStreamExt};
 use object_store::ObjectStoreExt;
 use object_store::path::Path;
 
-use crate::bucket::Bucket;
 use crate::encryption::{HEAD_BYTES, SEALED, SealError};
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
+use crate::store::BackupStore;
 
 /// The name of that object. It is not hidden.
 const LOCK: &str = "encrypted";
@@ -15,7 +15,7 @@ const LOCK: &str = "encrypted";
 /// How many objects are asked for their key.
 const HEADERS_MAX: usize = 8;
 
-/// The contents of a bucket.
+/// The contents of a backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Contents {
     /// Nothing yet.
@@ -26,7 +26,7 @@ pub enum Contents {
     Plain,
 }
 
-/// The state of the lock in a bucket whose key is right.
+/// The state of the lock in a backup whose key is right.
 #[derive(PartialEq, Eq)]
 enum Lock {
     Good,
@@ -34,14 +34,14 @@ enum Lock {
     Damaged,
 }
 
-impl Bucket {
-    /// Checks that the bucket exists, that the credentials allow listing it, and that it is encrypted with the given
-    /// key, if there is one. Sends a few small requests. An encrypted bucket is marked as such if it is not.
+impl BackupStore {
+    /// Checks that the backup exists, that the credentials allow listing it, and that it is encrypted with the given
+    /// key, if there is one. Sends a few small requests. An encrypted backup is marked as such if it is not.
     ///
     /// # Errors
-    /// The problem with the bucket, as precisely as the store reports it; [`BucketError::Encrypted`],
-    /// [`BucketError::KeyReplaced`] and [`BucketError::WrongKey`].
-    pub async fn reach(&self) -> Result<(), BucketError> {
+    /// The problem with the backup, as precisely as the store reports it; [`BackupStoreError::Encrypted`],
+    /// [`BackupStoreError::KeyReplaced`] and [`BackupStoreError::WrongKey`].
+    pub async fn reach(&self) -> Result<(), BackupStoreError> {
         let path = Path::from(LOCK);
         match self.check_access().await? {
             Lock::Good => {}
@@ -61,36 +61,36 @@ impl Bucket {
         self.leave_key_notices().await
     }
 
-    /// Like [`Bucket::reach`], but it writes nothing.
+    /// Like [`BackupStore::reach`], but it writes nothing.
     ///
     /// # Errors
     /// The same.
-    pub async fn reach_to_read(&self) -> Result<(), BucketError> {
+    pub async fn reach_to_read(&self) -> Result<(), BackupStoreError> {
         self.check_access().await.map(drop)
     }
 
-    async fn check_access(&self) -> Result<Lock, BucketError> {
+    async fn check_access(&self) -> Result<Lock, BackupStoreError> {
         self.is_mounted()?;
         // No object has this prefix. Only the status of the answer matters.
         self.has_below("originals/reach").await?;
         if self.key_notice().await?.is_some() {
-            let bucket = self.name.to_string();
-            return Err(BucketError::KeyReplaced { bucket });
+            let backup = self.name.to_string();
+            return Err(BackupStoreError::KeyReplaced { backup });
         }
         self.check_key().await
     }
 
-    async fn check_key(&self) -> Result<Lock, BucketError> {
+    async fn check_key(&self) -> Result<Lock, BackupStoreError> {
         let path = Path::from(LOCK);
-        let bucket = self.name.to_string();
+        let backup = self.name.to_string();
         let lock = match self.read_raw(&path, &path).await {
             Ok(lock) => Some(lock),
-            Err(BucketError::Missing { .. }) => None,
+            Err(BackupStoreError::Missing { .. }) => None,
             Err(error) => return Err(error),
         };
         let state = match (&self.seal, lock) {
             (None, None) => return Ok(Lock::Good),
-            (None, Some(_)) => return Err(BucketError::Encrypted { bucket }),
+            (None, Some(_)) => return Err(BackupStoreError::Encrypted { backup }),
             (Some(_), None) => Lock::Missing,
             (Some(seal), Some(lock)) => match seal.open(&path, &lock) {
                 Ok(_) => return Ok(Lock::Good),
@@ -99,14 +99,14 @@ impl Bucket {
             },
         };
         if self.has_other_key().await? {
-            Err(BucketError::WrongKey { bucket })
+            Err(BackupStoreError::WrongKey { backup })
         } else {
             Ok(state)
         }
     }
 
     /// Whether some of the first objects name a key, and none names one of these keys.
-    async fn has_other_key(&self) -> Result<bool, BucketError> {
+    async fn has_other_key(&self) -> Result<bool, BackupStoreError> {
         let (Some(seal), folder) = (&self.seal, Path::from(SEALED)) else {
             return Ok(false);
         };
@@ -125,19 +125,19 @@ impl Bucket {
         Ok(has_other)
     }
 
-    /// The kind of data in the bucket. Needs no key, and sends at most four small requests.
+    /// The kind of data in the backup. Needs no key, and sends at most four small requests.
     ///
     /// # Errors
-    /// The problem with the bucket.
-    pub async fn contents(&self) -> Result<Contents, BucketError> {
+    /// The problem with the backup.
+    pub async fn contents(&self) -> Result<Contents, BackupStoreError> {
         self.is_mounted()?;
         let lock = Path::from(LOCK);
         match self.read_raw(&lock, &lock).await {
             Ok(_) => return Ok(Contents::Encrypted),
-            Err(BucketError::Missing { .. }) => {}
+            Err(BackupStoreError::Missing { .. }) => {}
             Err(error) => return Err(error),
         }
-        // The marker already decides whether the bucket is encrypted. Otherwise the next opening could choose
+        // The marker already decides whether the backup is encrypted. Otherwise the next opening could choose
         // differently.
         if self.is_folder() && self.has(&Path::from(crate::mark::MARK)).await? {
             return Ok(Contents::Plain);
@@ -158,8 +158,8 @@ impl Bucket {
     /// Whether it holds any original or segment, or may.
     ///
     /// # Errors
-    /// The problem with the bucket.
-    pub async fn has_data(&self) -> Result<bool, BucketError> {
+    /// The problem with the backup.
+    pub async fn has_data(&self) -> Result<bool, BackupStoreError> {
         if self.is_encrypted() {
             self.has_below(SEALED).await
         } else {
@@ -167,17 +167,17 @@ impl Bucket {
         }
     }
 
-    async fn has_below(&self, folder: &str) -> Result<bool, BucketError> {
+    async fn has_below(&self, folder: &str) -> Result<bool, BackupStoreError> {
         let found = self.store.list(Some(&Path::from(folder))).try_next().await;
         Ok(found.map_err(|error| self.error_all(&error))?.is_some())
     }
 
-    /// The error if the contents do not match whether the bucket should be encrypted.
-    pub fn unfit(&self, contents: Contents, encrypted: bool) -> Option<BucketError> {
-        let bucket = self.name.to_string();
+    /// The error if the contents do not match whether the backup should be encrypted.
+    pub fn unfit(&self, contents: Contents, encrypted: bool) -> Option<BackupStoreError> {
+        let backup = self.name.to_string();
         match (contents, encrypted) {
-            (Contents::Plain, true) => Some(BucketError::NotEncrypted { bucket }),
-            (Contents::Encrypted, false) => Some(BucketError::NotPlain { bucket }),
+            (Contents::Plain, true) => Some(BackupStoreError::NotEncrypted { backup }),
+            (Contents::Encrypted, false) => Some(BackupStoreError::NotPlain { backup }),
             _ => None,
         }
     }

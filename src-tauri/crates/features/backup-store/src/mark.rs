@@ -1,4 +1,4 @@
-//! Detects whether another folder is mounted at a bucket's address. It uses a marker file in the
+//! Detects whether another folder is mounted at a backup's address. It uses a marker file in the
 //! folder, and the newest segment of the ledger that was seen there.
 //!
 //! A removed disk leaves an empty folder, and another disk may be mounted there. So both files are
@@ -16,33 +16,33 @@ use kinfolio_environment::threads::block_in_place;
 use object_store::path::Path;
 use parking_lot::Mutex;
 
-use crate::bucket::Bucket;
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
 use crate::guard::Guard;
 use crate::layout::segment;
+use crate::store::BackupStore;
 
 /// The name of the marker file.
 pub(crate) const MARK: &str = "kinfolio-backup";
 
-impl Bucket {
+impl BackupStore {
     /// The content of the marker. `None` if there is none.
     ///
     /// # Errors
-    /// [`BucketError::Damaged`], or another problem with the bucket.
-    pub async fn mark(&self) -> Result<Option<Bytes>, BucketError> {
+    /// [`BackupStoreError::Damaged`], or another problem with the backup.
+    pub async fn mark(&self) -> Result<Option<Bytes>, BackupStoreError> {
         match self.read(&Path::from(MARK)).await {
             Ok(mark) => Ok(Some(mark)),
-            Err(BucketError::Missing { .. }) => Ok(None),
+            Err(BackupStoreError::Missing { .. }) => Ok(None),
             Err(error) => Err(error),
         }
     }
 
-    /// Writes the bucket's marker. Returns false if another device was faster; then nothing
+    /// Writes the backup's marker. Returns false if another device was faster; then nothing
     /// changed. If `replaces` is set, an existing marker is replaced.
     ///
     /// # Errors
-    /// The problem with the bucket.
-    pub async fn set_mark(&self, mark: Bytes, replaces: bool) -> Result<bool, BucketError> {
+    /// The problem with the backup.
+    pub async fn set_mark(&self, mark: Bytes, replaces: bool) -> Result<bool, BackupStoreError> {
         let path = Path::from(MARK);
         if replaces {
             self.replace(&path, mark).await.map(|()| true)
@@ -51,7 +51,7 @@ impl Bucket {
         }
     }
 
-    /// The same bucket with the name `name`. It works only as long as its folder contains the
+    /// The same backup with the name `name`. It works only as long as its folder contains the
     /// current marker. `is_marked`: whether that could be read. Clouds are not checked.
     #[must_use]
     pub fn guarded(mut self, name: &str, is_marked: bool) -> Self {
@@ -74,7 +74,7 @@ impl Bucket {
         self
     }
 
-    /// The same bucket with another name in the ledger, such as that of the drive letter which its disk had at first.
+    /// The same backup with another name in the ledger, such as that of the drive letter which its disk had at first.
     #[must_use]
     pub fn known_as(mut self, ledger_name: &str) -> Self {
         self.ledger_name = Some(ledger_name.into());
@@ -92,7 +92,7 @@ impl Bucket {
         !self.is_folder() || guard.is_some_and(|guard| guard.is_marked)
     }
 
-    /// Whether the folder at its address is still this bucket, without a new marker. Sends no
+    /// Whether the folder at its address is still this backup, without a new marker. Sends no
     /// request to a cloud.
     pub fn is_in_place(&self) -> bool {
         let guard = self.guard.as_ref();
@@ -112,7 +112,7 @@ impl Bucket {
     }
 
     /// Notes that it holds this segment. If the segment is missing later, it is another or an older
-    /// bucket.
+    /// backup.
     pub fn expect_segment(&self, line: Option<&str>, number: u64) {
         if let (Some(folder), Some(guard)) = (&self.folder, &self.guard) {
             let segment = folder.join(self.at(&segment(line, number)).as_ref());
@@ -123,14 +123,14 @@ impl Bucket {
 
     /// Checks that the folder is still mounted. Otherwise the next write would create it again on
     /// the wrong disk.
-    pub(crate) fn is_mounted(&self) -> Result<(), BucketError> {
-        let bucket = || self.name.to_string();
+    pub(crate) fn is_mounted(&self) -> Result<(), BackupStoreError> {
+        let backup = || self.name.to_string();
         let Some(folder) = &self.folder else {
             return Ok(());
         };
         block_in_place(|| match &self.guard {
-            _ if !folder.is_dir() => Err(BucketError::NoSuchBucket { bucket: bucket() }),
-            Some(guard) if !guard.holds() => Err(BucketError::Replaced { bucket: bucket() }),
+            _ if !folder.is_dir() => Err(BackupStoreError::NoSuchBucket { backup: backup() }),
+            Some(guard) if !guard.holds() => Err(BackupStoreError::Replaced { backup: backup() }),
             _ => Ok(()),
         })
     }

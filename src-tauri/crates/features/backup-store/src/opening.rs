@@ -10,11 +10,11 @@ use object_store::prefix::PrefixStore;
 use object_store::signer::Signer;
 use object_store::{BackoffConfig, ClientConfigKey, ObjectStore, RetryConfig};
 
-use crate::address::{Address, Place};
+use crate::address::{Address, Storage};
 use crate::cloud::{Cloud, Signing, Uploads, token_end};
 use crate::connection::Connector;
 use crate::credentials::{self, SetupError, Variables, is_on};
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
 use crate::folder_store::FolderStore;
 
 /// Default timeouts, which `AZURE_*` or `AWS_*` can override. A store that does not answer is
@@ -35,9 +35,9 @@ const RETRY_TIME_MAX: Duration = Duration::from_secs(20);
 type Opened = (Arc<dyn ObjectStore>, Option<Arc<Cloud>>);
 
 /// Opens the store behind an address with the settings in `variables`. Sends no request.
-pub(crate) fn open(address: &Address, variables: &Variables) -> Result<Opened, BucketError> {
-    let setup = |reason: String| BucketError::BadSetup {
-        bucket: address.to_string(),
+pub(crate) fn open(address: &Address, variables: &Variables) -> Result<Opened, BackupStoreError> {
+    let setup = |reason: String| BackupStoreError::BadSetup {
+        backup: address.to_string(),
         reason,
     };
     // A builder rejects settings, and its error never contains a secret.
@@ -47,22 +47,22 @@ pub(crate) fn open(address: &Address, variables: &Variables) -> Result<Opened, B
     };
     let incomplete = |error| match error {
         SetupError::Wrong(reason) => setup(reason),
-        SetupError::NoCredentials(how) => BucketError::NoCredentials {
-            bucket: address.to_string(),
+        SetupError::NoCredentials(how) => BackupStoreError::NoCredentials {
+            backup: address.to_string(),
             how,
         },
     };
     match &address.place {
-        Place::Folder(folder) => {
+        Storage::Folder(folder) => {
             // Windows would look for a path of Linux on the current drive.
             if !folder.is_absolute() || !block_in_place(|| folder.is_dir()) {
-                return Err(BucketError::NoSuchBucket {
-                    bucket: address.to_string(),
+                return Err(BackupStoreError::NoSuchBucket {
+                    backup: address.to_string(),
                 });
             }
             Ok((Arc::new(FolderStore::open(folder).map_err(refused)?), None))
         }
-        Place::Azure(container) => {
+        Storage::Azure(container) => {
             bring_tls();
             let mut builder = MicrosoftAzureBuilder::new();
             for (key, value) in CLIENT {
@@ -83,7 +83,7 @@ pub(crate) fn open(address: &Address, variables: &Variables) -> Result<Opened, B
                 .map_err(refused)?;
             Ok(in_cloud(address, store, connector, None, can_sign))
         }
-        Place::S3(bucket) => {
+        Storage::S3(backup) => {
             bring_tls();
             let mut builder = AmazonS3Builder::new();
             for (key, value) in CLIENT {
@@ -94,7 +94,7 @@ pub(crate) fn open(address: &Address, variables: &Variables) -> Result<Opened, B
             let connector = Connector::new(None);
             let store = builder
                 .with_http_connector(connector.clone())
-                .with_bucket_name(bucket)
+                .with_bucket_name(backup)
                 .with_retry(retry())
                 .build()
                 .map_err(refused)?;

@@ -1,4 +1,4 @@
-//! Originals in the bucket: `originals/aa/bb/<sha256>`. They are written once, read back before
+//! Originals in the backup: `originals/aa/bb/<sha256>`. They are written once, read back before
 //! they count as stored, and hashed whenever they are completely downloaded.
 //!
 //! If a deleted original is stored again, it gets another name. So a late request from before the
@@ -11,15 +11,15 @@ use futures_util::{Stream, TryStreamExt};
 use object_store::GetOptions;
 use object_store::path::Path;
 
-use crate::bucket::Bucket;
 use crate::connection::InArchive;
 use crate::encryption;
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
 use crate::fixed::{ContentObject, Verified};
 use crate::layout::{OriginalId, named};
+use crate::store::BackupStore;
 use crate::sums::{Sums, WHOLE_BYTES_MAX};
 
-/// Whether an original was already in the bucket. In both cases it was read back and is correct.
+/// Whether an original was already in the backup. In both cases it was read back and is correct.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Put {
     /// It was stored now.
@@ -28,36 +28,36 @@ pub enum Put {
     Found,
 }
 
-impl Bucket {
-    /// Stores the original `id` of `size` bytes from `bytes`, unless the bucket already holds it.
+impl BackupStore {
+    /// Stores the original `id` of `size` bytes from `bytes`, unless the backup already holds it.
     /// Replaces a damaged copy. Uses at most 24 MiB of memory.
     ///
-    /// When this returns, the bucket's copy was read back completely, and its length and hash are
+    /// When this returns, the backup's copy was read back completely, and its length and hash are
     /// right. If it fails or is cancelled, nothing remains under the original's name, and any
     /// device can start again. If the process is killed, parts of a large original remain in S3
-    /// until the original is stored, or until [`Bucket::examine`] finds them abandoned.
+    /// until the original is stored, or until [`BackupStore::examine`] finds them abandoned.
     ///
     /// # Errors
-    /// [`BucketError::Source`] if `bytes` fails or does not match the original; otherwise the
-    /// problem with the bucket.
+    /// [`BackupStoreError::Source`] if `bytes` fails or does not match the original; otherwise the
+    /// problem with the backup.
     pub async fn put_original<S>(
         &self,
         id: OriginalId,
         size: u64,
         bytes: S,
-    ) -> Result<Put, BucketError>
+    ) -> Result<Put, BackupStoreError>
     where
         S: Stream<Item = io::Result<Bytes>> + Send,
     {
         let _busy = self.keep_busy();
         match self.verify_original(id, size).await {
             Ok(()) => return Ok(Put::Found),
-            Err(BucketError::Missing { .. } | BucketError::Damaged { .. }) => {}
+            Err(BackupStoreError::Missing { .. } | BackupStoreError::Damaged { .. }) => {}
             Err(error) => return Err(error),
         }
         self.is_mounted()?;
         let put = self.write_fixed(&fixed(id, size), bytes).await;
-        if let Err(error @ BucketError::Source { .. }) = put {
+        if let Err(error @ BackupStoreError::Source { .. }) = put {
             return Err(error);
         }
         // If two devices store the same original at the same time, the slower one gets an error
@@ -72,9 +72,9 @@ impl Bucket {
     /// also checks the sums for its ranges, and creates them again if they are missing or damaged.
     ///
     /// # Errors
-    /// [`BucketError::Missing`], [`BucketError::Damaged`], [`BucketError::Archived`], or another
-    /// problem with the bucket.
-    pub async fn verify_original(&self, id: OriginalId, size: u64) -> Result<(), BucketError> {
+    /// [`BackupStoreError::Missing`], [`BackupStoreError::Damaged`], [`BackupStoreError::Archived`], or another
+    /// problem with the backup.
+    pub async fn verify_original(&self, id: OriginalId, size: u64) -> Result<(), BackupStoreError> {
         let _busy = self.keep_busy();
         // Encrypted chunks authenticate themselves.
         let mut sums = (size > WHOLE_BYTES_MAX && self.seal.is_none()).then(Sums::new);
@@ -94,24 +94,28 @@ impl Bucket {
     /// Stores the previews of an original, all in one object.
     ///
     /// # Errors
-    /// The problem with the bucket.
-    pub async fn put_previews(&self, id: OriginalId, previews: Bytes) -> Result<(), BucketError> {
+    /// The problem with the backup.
+    pub async fn put_previews(
+        &self,
+        id: OriginalId,
+        previews: Bytes,
+    ) -> Result<(), BackupStoreError> {
         self.replace(&named("previews", id), previews).await
     }
 
     /// The previews of an original.
     ///
     /// # Errors
-    /// [`BucketError::Missing`], or another problem with the bucket.
-    pub async fn previews(&self, id: OriginalId) -> Result<Bytes, BucketError> {
+    /// [`BackupStoreError::Missing`], or another problem with the backup.
+    pub async fn previews(&self, id: OriginalId) -> Result<Bytes, BackupStoreError> {
         self.read(&named("previews", id)).await
     }
 
     /// Deletes an original and its previews. Does nothing if it does not exist.
     ///
     /// # Errors
-    /// The problem with the bucket.
-    pub async fn delete_original(&self, id: OriginalId) -> Result<(), BucketError> {
+    /// The problem with the backup.
+    pub async fn delete_original(&self, id: OriginalId) -> Result<(), BackupStoreError> {
         self.is_mounted()?;
         // Encrypted originals have no sums.
         let sums = self.seal.is_none().then(|| named("sums", id));
@@ -127,8 +131,12 @@ impl Bucket {
     /// Checks that the original exists, has the right length and is not archived, without reading it.
     ///
     /// # Errors
-    /// Same as [`Bucket::verify_original`].
-    pub async fn measure_original(&self, id: OriginalId, size: u64) -> Result<(), BucketError> {
+    /// Same as [`BackupStore::verify_original`].
+    pub async fn measure_original(
+        &self,
+        id: OriginalId,
+        size: u64,
+    ) -> Result<(), BackupStoreError> {
         let path = fixed(id, size).path;
         let head = GetOptions::new().with_head(true);
         let found = self.store.get_opts(&self.at(&path), head).await;
@@ -144,9 +152,9 @@ impl Bucket {
         }
     }
 
-    pub(crate) fn archived(&self, path: &Path) -> BucketError {
-        BucketError::Archived {
-            bucket: self.name.to_string(),
+    pub(crate) fn archived(&self, path: &Path) -> BackupStoreError {
+        BackupStoreError::Archived {
+            backup: self.name.to_string(),
             object: path.to_string(),
         }
     }
@@ -155,9 +163,9 @@ impl Bucket {
     /// only if the hash is right. So a reader that gets to the end has the correct original.
     ///
     /// # Errors
-    /// [`BucketError::Missing`]; [`BucketError::Damaged`] immediately if the length is not `size`,
-    /// and within the stream if the bytes are wrong; or another problem with the bucket.
-    pub async fn original(&self, id: OriginalId, size: u64) -> Result<Verified, BucketError> {
+    /// [`BackupStoreError::Missing`]; [`BackupStoreError::Damaged`] immediately if the length is not `size`,
+    /// and within the stream if the bytes are wrong; or another problem with the backup.
+    pub async fn original(&self, id: OriginalId, size: u64) -> Result<Verified, BackupStoreError> {
         self.fixed(fixed(id, size)).await
     }
 }

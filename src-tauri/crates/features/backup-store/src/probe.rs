@@ -6,27 +6,27 @@ use kinfolio_environment::random;
 use object_store::path::Path;
 use object_store::{GetOptions, ObjectStoreExt};
 
-use crate::bucket::Bucket;
-use crate::error::{BucketError, is_not_implemented};
+use crate::error::{BackupStoreError, is_not_implemented};
+use crate::store::BackupStore;
 
-impl Bucket {
+impl BackupStore {
     /// Whether the store creates an object only if it does not exist. Some refuse this condition,
     /// and some accept it but overwrite the object anyway. The first call writes a small object and
     /// tries to delete it.
     ///
     /// # Errors
-    /// The problem with the bucket.
-    pub async fn is_conditional(&self) -> Result<bool, BucketError> {
+    /// The problem with the backup.
+    pub async fn is_conditional(&self) -> Result<bool, BackupStoreError> {
         let known = &self.abilities.conditional;
         known.get_or_try_init(|| self.probe()).await.copied()
     }
 
-    /// Checks that this device could delete the object of [`Bucket::is_conditional`]. Sends a
+    /// Checks that this device could delete the object of [`BackupStore::is_conditional`]. Sends a
     /// request only if that has failed so far.
     ///
     /// # Errors
-    /// [`BucketError::DeleteDenied`], [`BucketError::Locked`], or another problem with the bucket.
-    pub async fn check_deletion(&self) -> Result<(), BucketError> {
+    /// [`BackupStoreError::DeleteDenied`], [`BackupStoreError::Locked`], or another problem with the backup.
+    pub async fn check_deletion(&self) -> Result<(), BackupStoreError> {
         let leftover = self.abilities.leftover.lock().clone();
         if let Some(path) = leftover {
             self.delete(&path).await?;
@@ -36,7 +36,7 @@ impl Bucket {
     }
 
     /// Writes an object and deletes it. Returns whether the store keeps it as an earlier version.
-    pub(crate) async fn probe_deletion(&self) -> Result<bool, BucketError> {
+    pub(crate) async fn probe_deletion(&self) -> Result<bool, BackupStoreError> {
         // With one name, a store that deletes nothing does not collect these objects.
         let path = Path::from("probe/deletion");
         let bytes = self.seal(&path, Bytes::from_static(b"deletion"))?;
@@ -66,7 +66,7 @@ impl Bucket {
         }
     }
 
-    async fn probe(&self) -> Result<bool, BucketError> {
+    async fn probe(&self) -> Result<bool, BackupStoreError> {
         self.is_mounted()?;
         let path = probe_path();
         let keeps = self.keeps_first(&path).await;
@@ -77,7 +77,7 @@ impl Bucket {
         keeps
     }
 
-    async fn keeps_first(&self, path: &Path) -> Result<bool, BucketError> {
+    async fn keeps_first(&self, path: &Path) -> Result<bool, BackupStoreError> {
         let at = self.at(path);
         let mut created = Vec::new();
         for text in ["first", "second"] {

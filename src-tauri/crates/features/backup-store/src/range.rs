@@ -10,25 +10,25 @@ use object_store::path::Path;
 use object_store::{GetOptions, GetRange, ObjectStore, ObjectStoreExt};
 use ring::digest::{SHA256, digest};
 
-use crate::bucket::Bucket;
 use crate::encryption::{self, Cipher, Seal};
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
 use crate::fixed::{ContentObject, Verified};
 use crate::layout::{CHUNK_BYTES, OriginalId};
 use crate::original;
+use crate::store::BackupStore;
 use crate::sums::{self, WHOLE_BYTES_MAX};
 
-impl Bucket {
+impl BackupStore {
     /// Reads the bytes `range` of the original `id` of `size` bytes. Returns only verified bytes.
     ///
     /// # Errors
-    /// Same as [`Bucket::original`]. A range that exceeds the original is shortened.
+    /// Same as [`BackupStore::original`]. A range that exceeds the original is shortened.
     pub async fn original_range(
         &self,
         id: OriginalId,
         size: u64,
         range: Range<u64>,
-    ) -> Result<Verified, BucketError> {
+    ) -> Result<Verified, BackupStoreError> {
         let range = range.start.min(size)..range.end.min(size);
         if range.is_empty() {
             return Ok(futures_util::stream::empty().boxed());
@@ -46,13 +46,13 @@ impl Bucket {
         Ok(futures_util::stream::once(async { Ok(part) }).boxed())
     }
 
-    /// Reads a part of an object in an encrypted bucket. Decrypting a chunk verifies it.
+    /// Reads a part of an object in an encrypted backup. Decrypting a chunk verifies it.
     pub(crate) async fn opened(
         &self,
         seal: &Seal,
         object: &ContentObject,
         range: Range<u64>,
-    ) -> Result<Verified, BucketError> {
+    ) -> Result<Verified, BackupStoreError> {
         let path = &object.path;
         let at = self.at(path);
         if range == (0..object.size) {
@@ -74,7 +74,7 @@ impl Bucket {
         &self,
         seal: &Seal,
         object: &ContentObject,
-    ) -> Result<Verified, BucketError> {
+    ) -> Result<Verified, BackupStoreError> {
         let ContentObject { path, size, .. } = object.clone();
         let mut bytes = self.stored(&path, encryption::sealed_length(size)).await?;
         let mut kept = BytesMut::new();
@@ -85,7 +85,7 @@ impl Bucket {
         let cipher = seal.resume(&path, &kept.split_to(encryption::HEAD_BYTES as usize));
         let cipher = cipher.map_err(|error| self.sealed(&path, error))?;
         let begun = Chunks {
-            bucket: self.clone(),
+            backup: self.clone(),
             path,
             check: Check::Cipher(Box::new(cipher)),
             tag: encryption::TAG_BYTES,
@@ -104,7 +104,7 @@ impl Bucket {
         object: &ContentObject,
         check: Check,
         range: Range<u64>,
-    ) -> Result<Verified, BucketError> {
+    ) -> Result<Verified, BackupStoreError> {
         let ContentObject { path, size, .. } = object.clone();
         let at = self.at(&path);
         let (head, tag) = match check {
@@ -122,13 +122,13 @@ impl Bucket {
         let found = self.store.get_opts(&at, options).await;
         let found = found.map_err(|error| self.error(&path, &error))?;
         self.check_length(&path, found.meta.size, stored)?;
-        let bucket = self.clone();
+        let backup = self.clone();
         let at = path.clone();
         let bytes = found
             .into_stream()
-            .map_err(move |error| bucket.error(&at, &error));
+            .map_err(move |error| backup.error(&at, &error));
         let begun = Chunks {
-            bucket: self.clone(),
+            backup: self.clone(),
             path,
             check,
             tag,
@@ -150,7 +150,7 @@ enum Check {
 
 /// The chunks of an original that is being downloaded.
 struct Chunks {
-    bucket: Bucket,
+    backup: BackupStore,
     path: Path,
     check: Check,
     /// Number of additional bytes in a stored chunk.
@@ -166,7 +166,7 @@ struct Chunks {
 }
 
 impl Chunks {
-    async fn next(mut self) -> Result<Option<(Bytes, Self)>, BucketError> {
+    async fn next(mut self) -> Result<Option<(Bytes, Self)>, BackupStoreError> {
         let begin = self.chunk * CHUNK_BYTES;
         if begin >= self.range.end {
             return Ok(None);
@@ -175,7 +175,7 @@ impl Chunks {
         let length = (end - begin + self.tag) as usize;
         while self.kept.len() < length {
             let Some(piece) = self.bytes.try_next().await? else {
-                return Err(self.bucket.damaged(&self.path, "it is cut short"));
+                return Err(self.backup.damaged(&self.path, "it is cut short"));
             };
             self.kept.extend_from_slice(&piece);
         }
@@ -185,13 +185,13 @@ impl Chunks {
                 let expected = sums::sum(sums, self.chunk);
                 if expected != Some(digest(&SHA256, &chunk).as_ref()) {
                     let reason = format!("its bytes {begin} to {end} have the wrong hash");
-                    return Err(self.bucket.damaged(&self.path, reason));
+                    return Err(self.backup.damaged(&self.path, reason));
                 }
                 chunk
             }
             Check::Cipher(cipher) => {
                 let opened = cipher.open(self.chunk, end == self.size, &chunk);
-                let opened = opened.map_err(|error| self.bucket.sealed(&self.path, error))?;
+                let opened = opened.map_err(|error| self.backup.sealed(&self.path, error))?;
                 opened.into()
             }
         };

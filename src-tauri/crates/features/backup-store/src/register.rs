@@ -1,8 +1,8 @@
-//! Registers: objects that are changed by compare-and-swap and never deleted. A bucket needs them
+//! Registers: objects that are changed by compare-and-swap and never deleted. A backup needs them
 //! to vote. Also checks whether a store supports them.
 //!
-//! They are stored under the bucket's id as a voter, `voter/<id>/`, together with the key that the
-//! id is derived from. If that key is missing, the bucket is another voter, or none.
+//! They are stored under the backup's id as a voter, `voter/<id>/`, together with the key that the
+//! id is derived from. If that key is missing, the backup is another voter, or none.
 //!
 //! A vote has, in the terms of `segment.rs`: `kinfolio`, version 1 (1), the ids of household and epoch (32 each), the
 //! epoch's number (4), the voter's id (16), the height (8), and the promised ballot. If a block was accepted, its
@@ -12,9 +12,9 @@ use bytes::Bytes;
 use object_store::path::Path;
 use object_store::{ObjectStore, ObjectStoreExt, PutMode, PutOptions, PutPayload, UpdateVersion};
 
-use crate::bucket::Bucket;
-use crate::error::{BucketError, is_not_implemented};
+use crate::error::{BackupStoreError, is_not_implemented};
 use crate::probe::probe_path;
+use crate::store::BackupStore;
 
 /// The version of a register that was read or written.
 #[derive(Clone, Debug)]
@@ -23,22 +23,22 @@ pub struct Version(UpdateVersion);
 /// The name of a voter's key, beside its registers.
 const KEY: &str = "key";
 
-impl Bucket {
-    /// Makes the bucket the voter with this id and public key.
+impl BackupStore {
+    /// Makes the backup the voter with this id and public key.
     ///
     /// # Errors
-    /// The problem with the bucket.
-    pub async fn be_voter(&self, voter: &str, key: [u8; 32]) -> Result<(), BucketError> {
+    /// The problem with the backup.
+    pub async fn be_voter(&self, voter: &str, key: [u8; 32]) -> Result<(), BackupStoreError> {
         self.is_mounted()?;
         let key = Bytes::copy_from_slice(&key);
         self.create(&of(voter, KEY), key).await.map(drop)
     }
 
-    /// Whether the bucket is the voter with this id. No other bucket is, whatever else it contains.
+    /// Whether the backup is the voter with this id. No other backup is, whatever else it contains.
     ///
     /// # Errors
-    /// The problem with the bucket.
-    pub async fn is_voter(&self, voter: &str) -> Result<bool, BucketError> {
+    /// The problem with the backup.
+    pub async fn is_voter(&self, voter: &str) -> Result<bool, BackupStoreError> {
         self.is_mounted()?;
         self.has(&of(voter, KEY)).await
     }
@@ -46,12 +46,12 @@ impl Bucket {
     /// The content and the version of a register. `None` if it was never written.
     ///
     /// # Errors
-    /// The problem with the bucket.
+    /// The problem with the backup.
     pub async fn register(
         &self,
         voter: &str,
         name: &str,
-    ) -> Result<Option<(Bytes, Version)>, BucketError> {
+    ) -> Result<Option<(Bytes, Version)>, BackupStoreError> {
         self.versioned(&of(voter, name)).await
     }
 
@@ -60,7 +60,7 @@ impl Bucket {
     /// changed.
     ///
     /// # Errors
-    /// The problem with the bucket. It is then unknown whether the content was replaced: read it
+    /// The problem with the backup. It is then unknown whether the content was replaced: read it
     /// again.
     pub async fn swap(
         &self,
@@ -68,7 +68,7 @@ impl Bucket {
         name: &str,
         bytes: Bytes,
         expected: Option<Version>,
-    ) -> Result<Option<Version>, BucketError> {
+    ) -> Result<Option<Version>, BackupStoreError> {
         self.expect_conditional().await?;
         self.swap_at(&of(voter, name), bytes, expected).await
     }
@@ -77,9 +77,9 @@ impl Bucket {
     /// a request with an old version fails. Writes a small object and deletes it.
     ///
     /// # Errors
-    /// [`BucketError::CannotVote`] if the store fails this check; or another problem with the
-    /// bucket.
-    pub async fn probe_swap(&self) -> Result<(), BucketError> {
+    /// [`BackupStoreError::CannotVote`] if the store fails this check; or another problem with the
+    /// backup.
+    pub async fn probe_swap(&self) -> Result<(), BackupStoreError> {
         self.is_mounted()?;
         self.expect_conditional().await?;
         let path = probe_path();
@@ -94,7 +94,7 @@ impl Bucket {
     }
 
     /// A vote relies on one segment for each number.
-    async fn expect_conditional(&self) -> Result<(), BucketError> {
+    async fn expect_conditional(&self) -> Result<(), BackupStoreError> {
         if self.is_conditional().await? && !self.has_own_segments().await? {
             Ok(())
         } else {
@@ -102,7 +102,7 @@ impl Bucket {
         }
     }
 
-    async fn swaps_once(&self, path: &Path) -> Result<bool, BucketError> {
+    async fn swaps_once(&self, path: &Path) -> Result<bool, BackupStoreError> {
         let swap = |text: &'static str, expected: Option<&Version>| {
             let bytes = Bytes::from_static(text.as_bytes());
             self.swap_at(path, bytes, expected.cloned())
@@ -121,11 +121,11 @@ impl Bucket {
         Ok(!again && one != other && !late && kept)
     }
 
-    async fn versioned(&self, path: &Path) -> Result<Option<(Bytes, Version)>, BucketError> {
+    async fn versioned(&self, path: &Path) -> Result<Option<(Bytes, Version)>, BackupStoreError> {
         let found = match self.store.get(&self.at(path)).await {
             Ok(found) => found,
             Err(error) => match self.error(path, &error) {
-                BucketError::Missing { .. } => return Ok(None),
+                BackupStoreError::Missing { .. } => return Ok(None),
                 other => return Err(other),
             },
         };
@@ -143,7 +143,7 @@ impl Bucket {
         path: &Path,
         bytes: Bytes,
         expected: Option<Version>,
-    ) -> Result<Option<Version>, BucketError> {
+    ) -> Result<Option<Version>, BackupStoreError> {
         let mode = expected.map_or(PutMode::Create, |version| PutMode::Update(version.0));
         let options = PutOptions::from(mode);
         let payload = PutPayload::from_bytes(self.seal(path, bytes)?);
@@ -161,9 +161,9 @@ impl Bucket {
         }
     }
 
-    fn cannot_vote(&self) -> BucketError {
-        BucketError::CannotVote {
-            bucket: self.name.to_string(),
+    fn cannot_vote(&self) -> BackupStoreError {
+        BackupStoreError::CannotVote {
+            backup: self.name.to_string(),
         }
     }
 }

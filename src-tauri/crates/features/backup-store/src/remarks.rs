@@ -3,8 +3,8 @@
 use std::sync::atomic::Ordering::Relaxed;
 use std::time::{Duration, SystemTime};
 
-use crate::bucket::Bucket;
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
+use crate::store::BackupStore;
 
 /// Something that a cloud does, and that people should know.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,13 +31,13 @@ pub enum RemarkKind {
     },
 }
 
-impl Bucket {
+impl BackupStore {
     /// Finds out what the cloud does. It writes and deletes a small object, and aborts uploads that were abandoned.
     /// There is nothing to find out about a folder.
     ///
     /// # Errors
-    /// The problem with the bucket.
-    pub async fn examine(&self) -> Result<Vec<Remark>, BucketError> {
+    /// The problem with the backup.
+    pub async fn examine(&self) -> Result<Vec<Remark>, BackupStoreError> {
         let Some(cloud) = &self.cloud else {
             return Ok(Vec::new());
         };
@@ -54,13 +54,15 @@ impl Bucket {
                 );
             }
             Ok(_) => {}
-            Err(error @ (BucketError::DeleteDenied { .. } | BucketError::Locked { .. })) => {
+            Err(
+                error @ (BackupStoreError::DeleteDenied { .. } | BackupStoreError::Locked { .. }),
+            ) => {
                 remark(RemarkKind::RefusesDeletion, error.to_string());
             }
             Err(error) => return Err(error),
         }
         // Other errors mean that the store does not know these requests, or the next examination repeats them.
-        if let Err(BucketError::Denied { .. }) = self.abort_abandoned_uploads().await {
+        if let Err(BackupStoreError::Denied { .. }) = self.abort_abandoned_uploads().await {
             remark(
                 RemarkKind::KeepsUnfinishedUploads,
                 format!(

@@ -2,7 +2,7 @@
 //! bring it the new one. Each is created once, and nothing that was stored before is changed.
 //!
 //! `replaced-keys/<key id>` says that the secret with this id is no longer the newest. Its name is hidden in an
-//! encrypted bucket, but its content has no header and no chunks. It is the ledger's record of the replacement
+//! encrypted backup, but its content has no header and no chunks. It is the ledger's record of the replacement
 //! (`chain/recovery/replacement.rs`): the public halves of the old key, the new key and the author's key (32 bytes
 //! each), and a list. Each item has a device's id (16 bytes) and a blob with the new recovery key, encrypted for that
 //! device. A restore does not need the content.
@@ -10,29 +10,29 @@
 use bytes::Bytes;
 use object_store::path::Path;
 
-use crate::bucket::Bucket;
 use crate::encryption::{ContentKey, Keys, mac};
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
+use crate::store::BackupStore;
 
 fn notice_about(key: &ContentKey) -> Path {
     Path::from(format!("replaced-keys/{}", hex::encode(key.tell)))
 }
 
-impl Bucket {
+impl BackupStore {
     fn keys(&self) -> Option<Keys> {
         Some(self.household_seal.as_ref()?.keys.read().clone())
     }
 
-    /// The notice that the newest key here was replaced. Anybody who can write to the bucket may have left it.
+    /// The notice that the newest key here was replaced. Anybody who can write to the backup may have left it.
     ///
     /// # Errors
-    /// The problem with the bucket.
-    pub async fn key_notice(&self) -> Result<Option<Bytes>, BucketError> {
+    /// The problem with the backup.
+    pub async fn key_notice(&self) -> Result<Option<Bytes>, BackupStoreError> {
         let Some(path) = self.keys().map(|keys| notice_about(&keys.newest)) else {
             return Ok(None);
         };
         match self.read_raw(&path, &self.at(&path)).await {
-            Err(BucketError::Missing { .. }) => Ok(None),
+            Err(BackupStoreError::Missing { .. }) => Ok(None),
             read => read.map(Some),
         }
     }
@@ -40,8 +40,8 @@ impl Bucket {
     /// Creates the notices that are missing.
     ///
     /// # Errors
-    /// The problem with the bucket.
-    pub async fn leave_key_notices(&self) -> Result<(), BucketError> {
+    /// The problem with the backup.
+    pub async fn leave_key_notices(&self) -> Result<(), BackupStoreError> {
         let Some(Keys {
             replaced,
             notice: Some(notice),

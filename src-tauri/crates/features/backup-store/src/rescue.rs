@@ -12,10 +12,10 @@ use object_store::ObjectStoreExt;
 use object_store::path::Path;
 use ring::digest::{Context, SHA256};
 
-use crate::bucket::Bucket;
 use crate::encryption::{HEAD_BYTES, SEALED, Seal, TAG_BYTES};
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
 use crate::layout::{CHUNK_BYTES, LedgerFile, OriginalId, named};
+use crate::store::BackupStore;
 
 /// How segments and votes begin.
 const LEDGER_MARK: &[u8] = b"kinfolio";
@@ -26,10 +26,10 @@ const SEGMENT_BYTES_MAX: u64 = 80 << 20;
 /// No household has more checkpoints.
 const CHECKPOINTS_MAX: u64 = 4096;
 
-/// The objects of a bucket that records lead to.
+/// The objects of a backup that records lead to.
 #[derive(Debug)]
 pub struct Expected {
-    bucket: Bucket,
+    backup: BackupStore,
     names: HashSet<Path>,
 }
 
@@ -66,7 +66,7 @@ impl Expected {
     }
 
     fn add(&mut self, real: &Path) {
-        self.names.insert(self.bucket.at(real));
+        self.names.insert(self.backup.at(real));
     }
 
     /// The objects of a folder, such as the bundles, count as that folder.
@@ -79,18 +79,18 @@ impl Expected {
     /// Lists all other objects that may be originals or segments.
     ///
     /// # Errors
-    /// The problem with the bucket.
-    pub async fn strays(&self) -> Result<Vec<Stray>, BucketError> {
-        let bucket = &self.bucket;
-        let folders: &[&str] = if bucket.is_encrypted() {
+    /// The problem with the backup.
+    pub async fn strays(&self) -> Result<Vec<Stray>, BackupStoreError> {
+        let backup = &self.backup;
+        let folders: &[&str] = if backup.is_encrypted() {
             &[SEALED]
         } else {
             &["originals", "ledger"]
         };
         let mut strays = Vec::new();
         for folder in folders {
-            let mut listed = bucket.store.list(Some(&Path::from(*folder)));
-            let failed = |error| bucket.error_all(&error);
+            let mut listed = backup.store.list(Some(&Path::from(*folder)));
+            let failed = |error| backup.error_all(&error);
             while let Some(found) = listed.try_next().await.map_err(failed)? {
                 if !self.has(&found.location) {
                     let at = found.location;
@@ -103,11 +103,11 @@ impl Expected {
     }
 }
 
-impl Bucket {
-    /// The objects that any bucket may have.
+impl BackupStore {
+    /// The objects that any backup may have.
     pub fn expected(&self) -> Expected {
         let mut expected = Expected {
-            bucket: self.clone(),
+            backup: self.clone(),
             names: HashSet::new(),
         };
         let manifests = (0..CHECKPOINTS_MAX).map(|number| format!("checkpoints/{number:020}"));
@@ -121,24 +121,24 @@ impl Bucket {
     /// Finds out what an object is. An original may be of any generation below `generations`.
     ///
     /// # Errors
-    /// A problem with the whole bucket.
+    /// A problem with the whole backup.
     pub async fn identify(
         &self,
         stray: &Stray,
         generations: u64,
-    ) -> Result<StrayContent, BucketError> {
+    ) -> Result<StrayContent, BackupStoreError> {
         let found = match &self.seal {
             Some(seal) => self.identify_sealed(seal, stray, generations).await,
             None => self.identify_plain(stray).await,
         };
         match found {
             Err(error) if !error.is_about_all() => Ok(StrayContent::Other),
-            Err(BucketError::Failed { .. }) if self.is_folder() => Ok(StrayContent::Other),
+            Err(BackupStoreError::Failed { .. }) if self.is_folder() => Ok(StrayContent::Other),
             found => found,
         }
     }
 
-    async fn identify_plain(&self, stray: &Stray) -> Result<StrayContent, BucketError> {
+    async fn identify_plain(&self, stray: &Stray) -> Result<StrayContent, BackupStoreError> {
         let name = stray.at.filename().unwrap_or_default();
         let (hash, generation) = name.split_once('-').unwrap_or((name, "0"));
         let mut sha256 = [0; 32];
@@ -160,7 +160,7 @@ impl Bucket {
         seal: &Seal,
         stray: &Stray,
         generations: u64,
-    ) -> Result<StrayContent, BucketError> {
+    ) -> Result<StrayContent, BackupStoreError> {
         let failed = |error| self.error(&stray.at, &error);
         let found = self.store.get(&stray.at).await.map_err(failed)?;
         let mut pieces = found.into_stream();
@@ -171,7 +171,7 @@ impl Bucket {
             {
                 buffer.extend_from_slice(&piece);
             }
-            Ok::<_, BucketError>(buffer.split_to(buffer.len().min(length as usize)))
+            Ok::<_, BackupStoreError>(buffer.split_to(buffer.len().min(length as usize)))
         };
         let Ok(cipher) = seal.resume(&stray.at, &next(HEAD_BYTES).await?) else {
             return Ok(StrayContent::Other);

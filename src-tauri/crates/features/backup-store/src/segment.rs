@@ -30,9 +30,9 @@
 
 use bytes::Bytes;
 
-use crate::bucket::Bucket;
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
 use crate::layout::{LedgerFile, segment};
+use crate::store::BackupStore;
 
 /// The result of storing a segment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,18 +45,18 @@ pub enum Segment {
     Other,
 }
 
-impl Bucket {
+impl BackupStore {
     /// Stores a segment of a branch of the ledger (`None`: the first branch), unless there already
     /// is one with its number.
     ///
     /// # Errors
-    /// The problem with the bucket. It is then unknown whether the segment was stored: try again.
+    /// The problem with the backup. It is then unknown whether the segment was stored: try again.
     pub async fn create_segment(
         &self,
         line: Option<&str>,
         number: u64,
         bytes: Bytes,
-    ) -> Result<Segment, BucketError> {
+    ) -> Result<Segment, BackupStoreError> {
         let file = LedgerFile::Segment(line, number);
         if self.create_file(file, bytes.clone()).await? {
             return Ok(Segment::Created);
@@ -70,23 +70,27 @@ impl Bucket {
     }
 
     /// Reads the segments with this number on a branch of the ledger: none, one, or several if
-    /// [each device writes its own](Bucket::has_own_segments).
+    /// [each device writes its own](BackupStore::has_own_segments).
     ///
     /// # Errors
-    /// The problem with the bucket. The caller has to check the blocks.
+    /// The problem with the backup. The caller has to check the blocks.
     pub async fn segments(
         &self,
         line: Option<&str>,
         number: u64,
-    ) -> Result<Vec<Bytes>, BucketError> {
+    ) -> Result<Vec<Bytes>, BackupStoreError> {
         self.read_all(&segment(line, number)).await
     }
 
     /// Whether there is a segment with this number.
     ///
     /// # Errors
-    /// The problem with the bucket.
-    pub async fn has_segment(&self, line: Option<&str>, number: u64) -> Result<bool, BucketError> {
+    /// The problem with the backup.
+    pub async fn has_segment(
+        &self,
+        line: Option<&str>,
+        number: u64,
+    ) -> Result<bool, BackupStoreError> {
         self.is_mounted()?;
         self.has_any(&segment(line, number)).await
     }
@@ -95,16 +99,16 @@ impl Bucket {
     /// one. This one may then be stored beside it.
     ///
     /// # Errors
-    /// The problem with the bucket. It is then unknown whether the entry was stored: read it.
-    pub async fn create_epoch(&self, number: u64, bytes: Bytes) -> Result<bool, BucketError> {
+    /// The problem with the backup. It is then unknown whether the entry was stored: read it.
+    pub async fn create_epoch(&self, number: u64, bytes: Bytes) -> Result<bool, BackupStoreError> {
         self.create_file(LedgerFile::Epoch(number), bytes).await
     }
 
     /// The entries about epochs with this number. As with segments, there can be several.
     ///
     /// # Errors
-    /// The problem with the bucket.
-    pub async fn epochs(&self, number: u64) -> Result<Vec<Bytes>, BucketError> {
+    /// The problem with the backup.
+    pub async fn epochs(&self, number: u64) -> Result<Vec<Bytes>, BackupStoreError> {
         self.is_mounted()?;
         self.read_all(&LedgerFile::Epoch(number).path()).await
     }

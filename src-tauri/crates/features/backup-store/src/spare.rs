@@ -5,9 +5,9 @@ use bytes::Bytes;
 use object_store::ObjectStoreExt;
 use object_store::path::Path;
 
-use crate::bucket::Bucket;
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
 use crate::layout::LedgerFile;
+use crate::store::BackupStore;
 
 /// One stored copy of a [`LedgerFile`].
 #[derive(Clone, Debug)]
@@ -20,14 +20,14 @@ pub struct StoredCopy {
     at: Path,
 }
 
-/// Methods fail with the problem of the bucket, and with [`BucketError::WrongKey`]. Damage is no failure.
-impl Bucket {
+/// Methods fail with the problem of the backup, and with [`BackupStoreError::WrongKey`]. Damage is no failure.
+impl BackupStore {
     /// Creates a file and its spare. Returns false if there is another one. This one may then be stored beside it.
     pub async fn create_file(
         &self,
         file: LedgerFile<'_>,
         bytes: Bytes,
-    ) -> Result<bool, BucketError> {
+    ) -> Result<bool, BackupStoreError> {
         let is_only = self.create_once(&file.path(), bytes.clone()).await?;
         if is_only {
             self.create_spare(file, bytes).await?;
@@ -40,12 +40,15 @@ impl Bucket {
         &self,
         file: LedgerFile<'_>,
         bytes: Bytes,
-    ) -> Result<(), BucketError> {
+    ) -> Result<(), BackupStoreError> {
         self.create(&file.spare(), bytes).await.map(drop)
     }
 
-    /// The first copies of a file: none, one, or several if [each device writes its own](Bucket::has_own_segments).
-    pub async fn first_copies(&self, file: LedgerFile<'_>) -> Result<Vec<StoredCopy>, BucketError> {
+    /// The first copies of a file: none, one, or several if [each device writes its own](BackupStore::has_own_segments).
+    pub async fn first_copies(
+        &self,
+        file: LedgerFile<'_>,
+    ) -> Result<Vec<StoredCopy>, BackupStoreError> {
         self.is_mounted()?;
         let real = file.path();
         let mut copies = Vec::new();
@@ -62,20 +65,20 @@ impl Bucket {
     pub async fn spare_copy(
         &self,
         file: LedgerFile<'_>,
-    ) -> Result<Option<StoredCopy>, BucketError> {
+    ) -> Result<Option<StoredCopy>, BackupStoreError> {
         let real = file.spare();
         self.copy(real.clone(), self.at(&real)).await
     }
 
-    async fn copy(&self, real: Path, at: Path) -> Result<Option<StoredCopy>, BucketError> {
+    async fn copy(&self, real: Path, at: Path) -> Result<Option<StoredCopy>, BackupStoreError> {
         let read = self.read_raw(&real, &at).await;
-        let is_unreadable = matches!(read, Err(BucketError::Failed { .. }));
+        let is_unreadable = matches!(read, Err(BackupStoreError::Failed { .. }));
         let bytes = match read.and_then(|stored| self.unseal(&real, stored)) {
             Ok(bytes) => Some(bytes),
-            Err(BucketError::Missing { .. }) => return Ok(None),
-            Err(BucketError::Damaged { .. }) => None,
+            Err(BackupStoreError::Missing { .. }) => return Ok(None),
+            Err(BackupStoreError::Damaged { .. }) => None,
             // This is how a bad sector shows.
-            Err(BucketError::Failed { .. }) if self.is_folder() => {
+            Err(BackupStoreError::Failed { .. }) if self.is_folder() => {
                 self.is_mounted()?;
                 None
             }
@@ -90,7 +93,7 @@ impl Bucket {
     }
 
     /// Replaces a damaged copy.
-    pub async fn rewrite(&self, copy: &StoredCopy, bytes: Bytes) -> Result<(), BucketError> {
+    pub async fn rewrite(&self, copy: &StoredCopy, bytes: Bytes) -> Result<(), BackupStoreError> {
         self.is_mounted()?;
         let sealed = self.seal(&copy.real, bytes)?;
         let put = self.store.put(&copy.at, sealed.into()).await;
@@ -98,13 +101,17 @@ impl Bucket {
             .map_err(|error| self.error_writing(&copy.real, &error))
     }
 
-    /// Keeps a text for people at the top of the bucket, never encrypted. Returns whether it replaced a damaged or
+    /// Keeps a text for people at the top of the backup, never encrypted. Returns whether it replaced a damaged or
     /// older one. A file with this name that is clearly somebody else's stays.
-    pub async fn keep_text(&self, name: &str, text: &'static str) -> Result<bool, BucketError> {
+    pub async fn keep_text(
+        &self,
+        name: &str,
+        text: &'static str,
+    ) -> Result<bool, BackupStoreError> {
         self.is_mounted()?;
         let path = Path::from(name);
         let there = match self.read_raw(&path, &path).await {
-            Err(BucketError::Missing { .. }) => None,
+            Err(BackupStoreError::Missing { .. }) => None,
             read => Some(read?),
         };
         let is_ours = |there: &Bytes| {

@@ -2,7 +2,7 @@
 //! each MiB, and at the end the SHA-256 of all these together with the original's id.
 //!
 //! They are computed from bytes whose hash was right, and detect damage. They do not protect
-//! against someone who can write to the bucket, because they could forge both. Whole originals are
+//! against someone who can write to the backup, because they could forge both. Whole originals are
 //! always checked against their own id, which cannot be forged.
 //!
 //! The last hash covers `kinfolio sums v1`, a zero byte, the original's hash and the sums.
@@ -11,9 +11,9 @@ use bytes::Bytes;
 use ring::digest::{Context, SHA256};
 use sha2::{Digest, Sha256};
 
-use crate::bucket::Bucket;
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
 use crate::layout::{CHUNK_BYTES, OriginalId, named};
+use crate::store::BackupStore;
 
 /// Longest original that is downloaded completely to read a part of it, in bytes. It is kept in
 /// memory.
@@ -80,19 +80,23 @@ pub(crate) fn sum(sums: &[u8], chunk: u64) -> Option<&[u8]> {
     sums.get(begin..begin + SUM_BYTES)
 }
 
-impl Bucket {
+impl BackupStore {
     /// Stores the sums of an original, unless they exist.
-    pub(crate) async fn keep_sums(&self, id: OriginalId, sums: Bytes) -> Result<(), BucketError> {
+    pub(crate) async fn keep_sums(
+        &self,
+        id: OriginalId,
+        sums: Bytes,
+    ) -> Result<(), BackupStoreError> {
         let path = named("sums", id);
         match self.read(&path).await {
             Ok(there) if there == sums => Ok(()),
-            Ok(_) | Err(BucketError::Missing { .. }) => self.replace(&path, sums).await,
+            Ok(_) | Err(BackupStoreError::Missing { .. }) => self.replace(&path, sums).await,
             Err(error) => Err(error),
         }
     }
 
     /// Reads the sums of an original of `size` bytes.
-    pub(crate) async fn sums(&self, id: OriginalId, size: u64) -> Result<Bytes, BucketError> {
+    pub(crate) async fn sums(&self, id: OriginalId, size: u64) -> Result<Bytes, BackupStoreError> {
         let path = named("sums", id);
         let found = self.read(&path).await?;
         let chunks = size.div_ceil(CHUNK_BYTES);

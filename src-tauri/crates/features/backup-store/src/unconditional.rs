@@ -6,9 +6,9 @@
 //! at least one then sees the other.
 //!
 //! A marker tells readers that they have to list. It is written first and never deleted, so the
-//! bucket stays readable if it is copied, or if its store gains conditional writes.
+//! backup stays readable if it is copied, or if its store gains conditional writes.
 //!
-//! This needs a store that lists an object as soon as it is written. In an encrypted bucket, `.own/<random>` follows
+//! This needs a store that lists an object as soon as it is written. In an encrypted backup, `.own/<random>` follows
 //! the hidden name, and the associated data is `<name>`.
 
 use bytes::Bytes;
@@ -17,26 +17,26 @@ use kinfolio_environment::random;
 use object_store::ObjectStoreExt;
 use object_store::path::Path;
 
-use crate::bucket::Bucket;
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
 use crate::layout::OWN;
+use crate::store::BackupStore;
 
 /// The name of the marker.
 pub(crate) const MARKER: &str = "unconditional";
 
-impl Bucket {
+impl BackupStore {
     /// Whether each device writes its own segments here, so that one number can have several.
     ///
     /// # Errors
-    /// The problem with the bucket.
-    pub async fn has_own_segments(&self) -> Result<bool, BucketError> {
+    /// The problem with the backup.
+    pub async fn has_own_segments(&self) -> Result<bool, BackupStoreError> {
         if self.abilities.conditional.get() == Some(&false) {
             return Ok(true);
         }
         // It counts even if it is damaged.
         let look = async || match self.read(&Path::from(MARKER)).await {
-            Ok(_) | Err(BucketError::Damaged { .. }) => Ok(true),
-            Err(BucketError::Missing { .. }) => Ok(false),
+            Ok(_) | Err(BackupStoreError::Damaged { .. }) => Ok(true),
+            Err(BackupStoreError::Missing { .. }) => Ok(false),
             Err(error) => Err(error),
         };
         let marker = &self.abilities.has_marker;
@@ -45,7 +45,11 @@ impl Bucket {
 
     /// Creates an object of the ledger, unless there is one with this name. Returns true if this
     /// one is the only one. Of several devices, at most one gets true.
-    pub(crate) async fn create_once(&self, path: &Path, bytes: Bytes) -> Result<bool, BucketError> {
+    pub(crate) async fn create_once(
+        &self,
+        path: &Path,
+        bytes: Bytes,
+    ) -> Result<bool, BackupStoreError> {
         self.is_mounted()?;
         if self.is_conditional().await? && !self.has_own_segments().await? {
             return self.create(path, bytes).await;
@@ -64,8 +68,8 @@ impl Bucket {
         put.map_err(|error| self.error_writing(path, &error))?;
         let names = self.own_names(path).await?;
         if !names.contains(&own) {
-            return Err(BucketError::Failed {
-                bucket: self.name.to_string(),
+            return Err(BackupStoreError::Failed {
+                backup: self.name.to_string(),
                 detail: format!("it does not list {path}, which was just stored"),
             });
         }
@@ -73,7 +77,7 @@ impl Bucket {
     }
 
     /// All objects of the ledger with this name.
-    pub(crate) async fn read_all(&self, path: &Path) -> Result<Vec<Bytes>, BucketError> {
+    pub(crate) async fn read_all(&self, path: &Path) -> Result<Vec<Bytes>, BackupStoreError> {
         let mut all = Vec::from_iter(self.read_if_there(path).await?);
         for name in self.own_names(path).await? {
             all.push(self.unseal(path, self.read_raw(path, &name).await?)?);
@@ -82,20 +86,20 @@ impl Bucket {
     }
 
     /// Whether there is an object of the ledger with this name.
-    pub(crate) async fn has_any(&self, path: &Path) -> Result<bool, BucketError> {
+    pub(crate) async fn has_any(&self, path: &Path) -> Result<bool, BackupStoreError> {
         Ok(!self.own_names(path).await?.is_empty() || self.has(path).await?)
     }
 
-    async fn read_if_there(&self, path: &Path) -> Result<Option<Bytes>, BucketError> {
+    async fn read_if_there(&self, path: &Path) -> Result<Option<Bytes>, BackupStoreError> {
         match self.read(path).await {
             Ok(bytes) => Ok(Some(bytes)),
-            Err(BucketError::Missing { .. }) => Ok(None),
+            Err(BackupStoreError::Missing { .. }) => Ok(None),
             Err(error) => Err(error),
         }
     }
 
     /// The stored names of the devices' own objects, sorted.
-    pub(crate) async fn own_names(&self, path: &Path) -> Result<Vec<Path>, BucketError> {
+    pub(crate) async fn own_names(&self, path: &Path) -> Result<Vec<Path>, BackupStoreError> {
         if !self.has_own_segments().await? {
             return Ok(Vec::new());
         }

@@ -8,8 +8,8 @@ use std::time::{Duration, SystemTime};
 use object_store::multipart::MultipartStore;
 use object_store::path::Path;
 
-use crate::bucket::Bucket;
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
+use crate::store::BackupStore;
 use crate::xml;
 
 /// No upload takes longer. At 1 Mbit/s this is enough for 75 GB.
@@ -18,9 +18,9 @@ const ABANDONED_AFTER: Duration = Duration::from_hours(7 * 24);
 /// The folders with large objects. Uploads into others are not Kinfolio's.
 const FOLDERS: [&str; 4] = ["originals", "catalogues", "sealed", "links"];
 
-impl Bucket {
+impl BackupStore {
     /// Aborts the uploads that began a long time ago.
-    pub(crate) async fn abort_abandoned_uploads(&self) -> Result<(), BucketError> {
+    pub(crate) async fn abort_abandoned_uploads(&self) -> Result<(), BackupStoreError> {
         let oldest = SystemTime::from(kinfolio_environment::now()) - ABANDONED_AFTER;
         let is_abandoned = |at: &Path, began: Option<SystemTime>| {
             let is_ours = |folder: &&str| at.prefix_matches(&Path::from(*folder));
@@ -31,7 +31,7 @@ impl Bucket {
 
     /// Aborts all uploads of an object that is complete, given by its stored name. A device that is still sending it
     /// then finds that object.
-    pub(crate) async fn abort_uploads_of(&self, complete: &Path) -> Result<(), BucketError> {
+    pub(crate) async fn abort_uploads_of(&self, complete: &Path) -> Result<(), BackupStoreError> {
         self.abort_uploads(complete, |at, _| at == complete).await
     }
 
@@ -40,7 +40,7 @@ impl Bucket {
         &self,
         under: &Path,
         is_chosen: impl Fn(&Path, Option<SystemTime>) -> bool,
-    ) -> Result<(), BucketError> {
+    ) -> Result<(), BackupStoreError> {
         let Some(uploads) = self.cloud.as_ref().and_then(|cloud| cloud.uploads.as_ref()) else {
             return Ok(());
         };

@@ -10,9 +10,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use bytes::Bytes;
-use kinfolio_backup_branches::bucket_error;
 use kinfolio_backup_branches::joining::read_bundle;
-use kinfolio_backup_store::{Bucket, BundleFile};
+use kinfolio_backup_branches::store_error;
+use kinfolio_backup_store::{BackupStore, BundleFile};
 use kinfolio_core::error::Result;
 use kinfolio_core::gate::Gate;
 use kinfolio_core::household::peers;
@@ -37,20 +37,20 @@ const LIST_PAUSE_MIN: Duration = Duration::from_secs(2);
 /// After this time all bundles are read again.
 const READ_AGAIN_AFTER: Duration = Duration::from_hours(24);
 
-/// The bundles of the open bucket. Locked by the task that works with them.
+/// The bundles of the open backup. Locked by the task that works with them.
 #[derive(Default)]
 pub(crate) struct Bundles {
-    /// The opening of the bucket, and when it was first listed.
+    /// The opening of the backup, and when it was first listed.
     of: Option<(u64, Instant)>,
     /// The members and the number of branches by which the bundles were judged.
     household: (Vec<DeviceId>, usize),
     listing: Listing<BundleFile>,
 }
 
-/// The bundles in a bucket.
-struct InBucket<'a>(&'a Bucket);
+/// The bundles in a backup.
+struct StoredBundles<'a>(&'a BackupStore);
 
-impl Source for InBucket<'_> {
+impl Source for StoredBundles<'_> {
     type Name = BundleFile;
 
     async fn read(&self, _: EditRange, file: &BundleFile) -> Result<Option<Bytes>> {
@@ -58,27 +58,27 @@ impl Source for InBucket<'_> {
     }
 }
 
-async fn list(bucket: &Bucket) -> Result<Listing<BundleFile>> {
-    let files = bucket.bundles().await.map_err(bucket_error)?.into_iter();
+async fn list(store: &BackupStore) -> Result<Listing<BundleFile>> {
+    let files = store.bundles().await.map_err(store_error)?.into_iter();
     Ok(files
         .filter_map(|file| Some(((EditRange::from_bytes(&file.label)?, file), Finding::Open)))
         .collect())
 }
 
 impl Bundles {
-    fn knows(&self, bucket: &Bucket) -> bool {
+    fn knows(&self, store: &BackupStore) -> bool {
         self.of.is_some_and(|(opening, since)| {
-            opening == bucket.opening() && since.elapsed() < READ_AGAIN_AFTER
+            opening == store.opening() && since.elapsed() < READ_AGAIN_AFTER
         })
     }
 
     /// Lists the bundles, reads the unknown ones and shows their edits. Returns whether any edits were new.
-    async fn fetch(&mut self, backup: &Backup, bucket: &Bucket) -> Result<bool> {
+    async fn fetch(&mut self, backup: &Backup, store: &BackupStore) -> Result<bool> {
         let node = backup.node();
         let before_strangers = gone::strangers(&self.listing);
-        if !self.knows(bucket) {
-            backup.link().note(|status| status.backed_up = None);
-            bucket.reach().await.map_err(bucket_error)?;
+        if !self.knows(store) {
+            backup.connection().note(|status| status.backed_up = None);
+            store.reach().await.map_err(store_error)?;
             self.listing.clear();
         }
         let household = (
@@ -89,7 +89,7 @@ impl Bundles {
             self.household = household;
             self.listing.retain(|_, finding| *finding == Finding::Good);
         }
-        let mut listing = list(bucket).await?;
+        let mut listing = list(store).await?;
         for (key, finding) in &mut listing {
             *finding = self.listing.get(key).copied().unwrap_or(Finding::Open);
         }
@@ -105,10 +105,10 @@ impl Bundles {
             .contains(&Holding::Pending)
         {
             // The backup may have been put back to an earlier state, so originals may be gone too.
-            backup.link().notify_disk_change();
+            backup.connection().notify_disk_change();
         }
-        if !self.knows(bucket) {
-            self.of = Some((bucket.opening(), Instant::now()));
+        if !self.knows(store) {
+            self.of = Some((store.opening(), Instant::now()));
         }
         let authors: BTreeSet<_> = self
             .listing
@@ -120,7 +120,7 @@ impl Bundles {
         let is_wanted = |range: &EditRange, holding| {
             outdated.is_none() || range.author.device == here || holding != Holding::Missing
         };
-        let source = &InBucket(bucket);
+        let source = &StoredBundles(store);
         let mut is_new = pending::take(
             (node, &mut Gate::of(backup)),
             source,
@@ -129,7 +129,7 @@ impl Bundles {
             is_wanted,
         )
         .await?;
-        // The rest may build on blocks that are only in the bucket. Other work reports what is wrong with those.
+        // The rest may build on blocks that are only in the backup. Other work reports what is wrong with those.
         if self.with(Finding::Open).next().is_some()
             && new_blocks::fetch(backup).await.is_ok_and(|is_new| is_new)
         {
@@ -144,7 +144,7 @@ impl Bundles {
         }
         let strangers = gone::strangers(&self.listing);
         if !strangers.is_empty() && strangers != before_strangers {
-            backup.link().knowledge.other_work.send_replace(());
+            backup.connection().knowledge.other_work.send_replace(());
         }
         if is_new {
             pace::note_news(backup);
@@ -154,26 +154,29 @@ impl Bundles {
     }
 
     /// Stores the pending edits that no good bundle has.
-    async fn store(&mut self, backup: &Backup, bucket: &Bucket) -> Result<()> {
+    async fn store(&mut self, backup: &Backup, store: &BackupStore) -> Result<()> {
         let node = backup.node();
         let state = (node.tip().height, *node.watch_pending().borrow());
         let covered = self.covered();
         let plans = node.bundles(|range| !covered.has(range)).await;
         for plan in plans.map_err(|error| backup.submit_error(error))? {
             let range = plan.range;
-            let file = bucket
+            let file = store
                 .put_bundle(range.to_bytes(), pending::encode(node, plan).await?)
                 .await;
-            let file = file.inspect_err(|_| backup.link().note(|status| status.backed_up = None));
+            let file =
+                file.inspect_err(|_| backup.connection().note(|status| status.backed_up = None));
             self.listing
-                .insert((range, file.map_err(bucket_error)?), Finding::Good);
+                .insert((range, file.map_err(store_error)?), Finding::Good);
         }
-        backup.link().note(|status| status.backed_up = Some(state));
+        backup
+            .connection()
+            .note(|status| status.backed_up = Some(state));
         Ok(())
     }
 
-    /// Deletes the bundles whose edits are in the bucket's ledger, and bad ones that were replaced.
-    async fn tidy(&mut self, backup: &Backup, bucket: &Bucket) -> Result<()> {
+    /// Deletes the bundles whose edits are in the backup's ledger, and bad ones that were replaced.
+    async fn tidy(&mut self, backup: &Backup, store: &BackupStore) -> Result<()> {
         let ranges = self.listing.keys().map(|(range, _)| *range).collect();
         let holdings = backup
             .node()
@@ -182,7 +185,7 @@ impl Bundles {
             .map_err(|error| backup.submit_error(error))?;
         let covered = self.covered();
         // The devices of another branch would store theirs again.
-        let keeps_others = backup.link().has_trouble(Work::Diverged);
+        let keeps_others = backup.connection().has_trouble(Work::Diverged);
         let is_spare = |range: &EditRange, finding, holding| match finding {
             _ if keeps_others && !self.household.0.contains(&range.author.device) => false,
             Finding::Open | Finding::Refused(BundleError::Newer) => false,
@@ -195,12 +198,12 @@ impl Bundles {
             .zip(holdings)
             .filter(|((key, finding), holding)| is_spare(&key.0, **finding, *holding));
         let spare: Vec<_> = spare.map(|((key, _), _)| key.clone()).collect();
-        if spare.is_empty() || backup.link().has_trouble(Work::Delete) {
+        if spare.is_empty() || backup.connection().has_trouble(Work::Delete) {
             return Ok(());
         }
-        ledger::reach(backup, bucket, backup.node().tip().height).await?;
+        ledger::reach(backup, store, backup.node().tip().height).await?;
         for key in spare {
-            bucket.delete_bundle(&key.1).await.map_err(bucket_error)?;
+            store.delete_bundle(&key.1).await.map_err(store_error)?;
             self.listing.remove(&key);
         }
         Ok(())
@@ -227,7 +230,7 @@ impl Bundles {
     }
 
     /// Says which changes in the backup are not shown here, and why.
-    fn report(&self, backup: &Backup, bucket: &Bucket) -> Result<()> {
+    fn report(&self, backup: &Backup, store: &BackupStore) -> Result<()> {
         let names = BTreeMap::from_iter(backup.projection().view().devices()?);
         let name = |range: &EditRange| {
             names
@@ -256,13 +259,15 @@ impl Bundles {
                 let unused = about_device(messages::BUNDLE_UNUSED, name);
                 Some(
                     unused
-                        .with("bucket", bucket.local_name())
+                        .with("bucket", store.local_name())
                         .with_part("why", why),
                 )
             });
         match trouble {
-            Some(trouble) => backup.link().report_problem(Work::UnusedBundles, trouble),
-            None => backup.link().clear_problem(Work::UnusedBundles),
+            Some(trouble) => backup
+                .connection()
+                .report_problem(Work::UnusedBundles, trouble),
+            None => backup.connection().clear_problem(Work::UnusedBundles),
         }
         Ok(())
     }
@@ -300,31 +305,31 @@ impl Covered {
     }
 }
 
-/// Returns once a restore from this bucket would bring back every edit that this device has now.
-pub(crate) async fn flush(backup: &Backup, bucket: &Bucket) -> Result<()> {
+/// Returns once a restore from this backup would bring back every edit that this device has now.
+pub(crate) async fn flush(backup: &Backup, store: &BackupStore) -> Result<()> {
     if *backup.node().watch_pending().borrow() > 0 {
         let mut bundles = backup.state.bundles.lock().await;
-        if !bundles.knows(bucket) {
-            bundles.fetch(backup, bucket).await?;
+        if !bundles.knows(store) {
+            bundles.fetch(backup, store).await?;
         }
-        bundles.store(backup, bucket).await?;
+        bundles.store(backup, store).await?;
     }
     // Afterwards, because some of the edits may have been decided in the meantime.
-    ledger::reach(backup, bucket, backup.node().tip().height).await
+    ledger::reach(backup, store, backup.node().tip().height).await
 }
 
 /// Reads all bundles again, so that damaged ones are replaced.
-pub(crate) async fn read_again(backup: &Backup, bucket: &Bucket) -> Result<()> {
+pub(crate) async fn read_again(backup: &Backup, store: &BackupStore) -> Result<()> {
     let mut bundles = backup.state.bundles.lock().await;
     bundles.of = None;
-    bundles.fetch(backup, bucket).await?;
-    bundles.store(backup, bucket).await
+    bundles.fetch(backup, store).await?;
+    bundles.store(backup, store).await
 }
 
-/// Shows the pending edits that are in the bucket now. Returns false if some of them have to wait.
-pub(crate) async fn fetch_all(backup: &Backup, bucket: &Bucket) -> Result<bool> {
+/// Shows the pending edits that are in the backup now. Returns false if some of them have to wait.
+pub(crate) async fn fetch_all(backup: &Backup, store: &BackupStore) -> Result<bool> {
     let mut bundles = backup.state.bundles.lock().await;
-    bundles.fetch(backup, bucket).await?;
+    bundles.fetch(backup, store).await?;
     Ok(bundles
         .with(Finding::Open)
         .chain(bundles.with(Finding::Refused(BundleError::Newer)))
@@ -332,7 +337,7 @@ pub(crate) async fn fetch_all(backup: &Backup, bucket: &Bucket) -> Result<bool> 
         .is_none())
 }
 
-/// Keeps the pending edits of this device and of the bucket the same.
+/// Keeps the pending edits of this device and of the backup the same.
 #[derive(Default)]
 pub(crate) struct Carrying {
     listed: Option<Instant>,
@@ -342,7 +347,7 @@ pub(crate) struct Carrying {
 impl Worker<Backup> for Carrying {
     const WORK: power::Work = power::Work::Essential;
     const ERRORS: Errors<Backup> =
-        Errors::Shown(|backup, error| backup.link().report(Work::Bundles, error));
+        Errors::Shown(|backup, error| backup.connection().report(Work::Bundles, error));
     const TRIGGERS: &'static [Trigger] = &[
         Trigger::Pending,
         Trigger::Ledger,
@@ -352,30 +357,30 @@ impl Worker<Backup> for Carrying {
     const COLLECT: Duration = Duration::from_millis(300);
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
-        let Some(bucket) = backup
-            .link()
+        let Some(store) = backup
+            .connection()
             .open()
             .await
             .filter(|_| !peers::is_removed(backup))
         else {
             return Ok(Next::Change);
         };
-        let bucket = bucket?;
+        let store = store?;
         let mut members = backup.node().status().members.into_iter();
         let look = if members.any(|one| !one.reachable && one.role != Role::Bucket) {
             pace::BUNDLES
         } else {
             pace::LATE_BUNDLES
         };
-        let longest = pace::pause(backup, &bucket, &look);
+        let longest = pace::pause(backup, &store, &look);
         self.pause = self.pause.min(longest);
         let mut bundles = backup.state.bundles.lock().await;
-        if !bundles.knows(&bucket)
+        if !bundles.knows(&store)
             || self
                 .listed
                 .is_none_or(|listed| listed.elapsed() >= self.pause)
         {
-            let is_new = bundles.fetch(backup, &bucket).await?;
+            let is_new = bundles.fetch(backup, &store).await?;
             self.pause = if is_new {
                 LIST_PAUSE_MIN
             } else {
@@ -383,14 +388,14 @@ impl Worker<Backup> for Carrying {
             };
             self.listed = Some(Instant::now());
         }
-        let stored = bundles.store(backup, &bucket).await;
+        let stored = bundles.store(backup, &store).await;
         // A restored device deletes nothing by itself.
         let tidied = if backup.belongs() {
-            bundles.tidy(backup, &bucket).await
+            bundles.tidy(backup, &store).await
         } else {
             Ok(())
         };
-        bundles.report(backup, &bucket)?;
+        bundles.report(backup, &store)?;
         stored.and(tidied)?;
         Ok(Next::Within(
             self.pause.saturating_sub(

@@ -14,11 +14,11 @@ pub(crate) fn request_check(backup: &Backup, name: &str) {
     if let Err(error) = file.write(&String::new()) {
         tracing::warn!(%error, "cannot save that a backup must be checked");
     }
-    backup.link().notify_disk_change();
+    backup.connection().notify_disk_change();
 }
 
 pub(crate) fn path(layout: &Layout, name: &str) -> PathBuf {
-    of_disk(&layout.bucket_check(), name)
+    of_disk(&layout.backup_check(), name)
 }
 
 /// The file with this progress for the backup with this name, if several disks alternate.

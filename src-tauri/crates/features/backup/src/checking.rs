@@ -11,15 +11,15 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures_util::{StreamExt, stream};
-use kinfolio_backup_branches::{as_bucket_error, bucket_error};
-use kinfolio_backup_store::{Bucket, BucketError, Inventory, OriginalId, RemarkKind};
+use kinfolio_backup_branches::{as_store_error, store_error};
+use kinfolio_backup_store::{BackupStore, BackupStoreError, Inventory, OriginalId, RemarkKind};
 use kinfolio_catalog::{BackupFolder, Cursor, FeatureLevel, FileHash, LibraryEdit};
 use kinfolio_common::files;
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::{IoContext, Result};
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::projection::updating;
-use kinfolio_core::services::BackupPlace;
+use kinfolio_core::services::KnownBackup;
 use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
@@ -62,42 +62,42 @@ impl Worker<Backup> for Checking {
     const WORK: power::Work = power::Work::Essential;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> =
-        Errors::Shown(|backup, error| backup.link().report(Work::Check, error));
+        Errors::Shown(|backup, error| backup.connection().report(Work::Check, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::BackupDisk, Trigger::Household];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
-        let link = backup.link();
-        let opened = link.open().await.transpose();
-        if let Err(Some(BucketError::Archived { bucket, .. })) =
-            opened.as_ref().map_err(as_bucket_error)
-            && link.archived.set(bucket, None)
+        let connection = backup.connection();
+        let opened = connection.open().await.transpose();
+        if let Err(Some(BackupStoreError::Archived { store, .. })) =
+            opened.as_ref().map_err(as_store_error)
+            && connection.archived.set(store, None)
         {
-            link.notify_disk_change();
+            connection.notify_disk_change();
         }
-        let Some(bucket) = opened? else {
+        let Some(store) = opened? else {
             return Ok(Next::Change);
         };
-        if link.has_trouble(Work::Archived)
+        if connection.has_trouble(Work::Archived)
             && self.examined.is_some_and(|(_, at)| at.elapsed() >= DAY)
         {
             self.examined = None;
-            link.notify_disk_change();
+            connection.notify_disk_change();
         }
-        let occasion = *link.disk_changes().borrow();
-        if link
+        let occasion = *connection.disk_changes().borrow();
+        if connection
             .status()
             .is_none_or(|status| status.checked != Some(occasion))
         {
-            if !bucket.is_marked() || !backup.may_record() {
+            if !store.is_marked() || !backup.may_record() {
                 return Ok(Next::Within(LATER));
             }
-            record_disk(backup, &bucket.to_string()).await?;
-            check(backup, &bucket, false).await?;
-            link.note(|status| status.checked = Some(occasion));
+            record_disk(backup, &store.to_string()).await?;
+            check(backup, &store, false).await?;
+            connection.note(|status| status.checked = Some(occasion));
         }
         // This writes, so it can fail while the originals are in order.
         if self.examined.is_none_or(|(before, _)| before != occasion) {
-            examine(backup, &bucket).await?;
+            examine(backup, &store).await?;
             self.examined = Some((occasion, Instant::now()));
         }
         warn_of_expiry(backup);
@@ -109,43 +109,43 @@ impl Worker<Backup> for Checking {
 /// missing or damaged. A device that may not record changes only reads.
 ///
 /// # Errors
-/// [`BackupError::Archived`], or the bucket fails.
-pub(crate) async fn check_now(backup: &Backup, bucket: &Bucket) -> Result<usize> {
-    let (lost, archived) = check(backup, bucket, true).await?;
+/// [`BackupError::Archived`], or the backup fails.
+pub(crate) async fn check_now(backup: &Backup, store: &BackupStore) -> Result<usize> {
+    let (lost, archived) = check(backup, store, true).await?;
     if backup.may_record() {
-        examine(backup, bucket).await?;
+        examine(backup, store).await?;
         warn_of_expiry(backup);
     }
     archived.map_or(Ok(lost), |error| Err(error.into()))
 }
 
 /// Shows what the cloud does.
-async fn examine(backup: &Backup, bucket: &Bucket) -> Result<()> {
-    let mut remarks = bucket.examine().await.map_err(bucket_error)?;
+async fn examine(backup: &Backup, store: &BackupStore) -> Result<()> {
+    let mut remarks = store.examine().await.map_err(store_error)?;
     for refusal in remarks.extract_if(.., |one| one.kind == RemarkKind::RefusesDeletion) {
-        backup.link().report_problem(
+        backup.connection().report_problem(
             Work::Delete,
             Trouble::coded("bucket_keeps_files", refusal.text),
         );
     }
-    backup.link().note(|status| status.remarks = remarks);
+    backup.connection().note(|status| status.remarks = remarks);
     Ok(())
 }
 
 fn warn_of_expiry(backup: &Backup) {
     let soon = now_ms() + EXPIRY_WARNING_MS;
     let mut remarks = backup
-        .link()
+        .connection()
         .status()
         .into_iter()
         .flat_map(|status| status.remarks);
     match remarks.find(|one| matches!(one.kind, RemarkKind::TokenExpires { at_ms } if at_ms < soon))
     {
-        Some(remark) => backup.link().report_problem(
+        Some(remark) => backup.connection().report_problem(
             Work::Expiry,
             Trouble::coded("bucket_token_expires", remark.text),
         ),
-        None => backup.link().clear_problem(Work::Expiry),
+        None => backup.connection().clear_problem(Work::Expiry),
     }
 }
 
@@ -153,7 +153,7 @@ fn warn_of_expiry(backup: &Backup) {
 /// if `wants_sample`, or as far as a requested one is still due.
 async fn check(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     wants_sample: bool,
 ) -> Result<(usize, Option<BackupError>)> {
     let _turn = backup.state.checking.lock().await;
@@ -161,11 +161,11 @@ async fn check(
     if new_blocks::fetch(backup).await.is_ok_and(|is_new| is_new) {
         updating::update(backup).await?;
     }
-    let name = bucket.to_string();
+    let name = store.to_string();
     let path = check_request::path(backup.layout(), &name);
     let progress = StateFile::json(path.clone());
     let sampled_to = path.exists().then(|| progress.read_cache());
-    let inventory = bucket.inventory().await.map_err(bucket_error)?;
+    let inventory = store.inventory().await.map_err(store_error)?;
     let mut seen = Cursor::default();
     let mut lost = 0;
     let mut archived = BTreeSet::new();
@@ -173,14 +173,14 @@ async fn check(
         let (stored, upto) = stored(backup, &name, seen).await?;
         let is_due = sampled_to.is_some_and(|height| upto.height >= height);
         let budget = match is_due || wants_sample {
-            true if bucket.is_folder() => FOLDER_SAMPLE_BYTES,
+            true if store.is_folder() => FOLDER_SAMPLE_BYTES,
             true => CLOUD_SAMPLE_BYTES,
             false => 0,
         };
         let faults = faults(backup, &name, &inventory, stored, budget).await?;
-        if !bucket.is_in_place() {
-            return Err(bucket_error(BucketError::Replaced {
-                bucket: bucket.local_name(),
+        if !store.is_in_place() {
+            return Err(store_error(BackupStoreError::Replaced {
+                backup: store.local_name(),
             }));
         }
         lost += faults.missing.len();
@@ -212,23 +212,23 @@ async fn check(
 /// Notes which originals are archived now. Returns the error about them, if there are any.
 fn show_archived(
     backup: &Backup,
-    bucket: String,
+    backup: String,
     originals: BTreeSet<FileHash>,
 ) -> Option<BackupError> {
-    let link = backup.link();
+    let connection = backup.connection();
     let count = originals.len();
-    link.note(|status| status.archived = count as u64);
-    if link.archived.set(&bucket, Some(originals)) {
+    connection.note(|status| status.archived = count as u64);
+    if connection.archived.set(&store, Some(originals)) {
         // The safe photos are counted again.
-        link.notify_disk_change();
+        connection.notify_disk_change();
     }
-    let error = (count > 0).then_some(BackupError::Archived { bucket, count });
+    let error = (count > 0).then_some(BackupError::Archived { store, count });
     match &error {
-        Some(error) => link.report_problem(
+        Some(error) => connection.report_problem(
             Work::Archived,
             Trouble::coded("originals_archived", error.to_string()),
         ),
-        None => link.clear_problem(Work::Archived),
+        None => connection.clear_problem(Work::Archived),
     }
     error
 }
@@ -236,7 +236,7 @@ fn show_archived(
 /// Tells the other devices whether the backup's folder is on this device's disk. They cannot see that.
 async fn record_disk(backup: &Backup, name: &str) -> Result<()> {
     let address = address_of(name).to_owned();
-    let Some(is_on_own_disk) = backup.link().is_on_own_disk(&address) else {
+    let Some(is_on_own_disk) = backup.connection().is_on_own_disk(&address) else {
         return Ok(());
     };
     let found = BackupFolder {
@@ -258,10 +258,10 @@ pub(crate) async fn record_folder(backup: &Backup, found: BackupFolder) -> Resul
     Ok(())
 }
 
-/// An original, its name in the bucket, and its length in bytes.
+/// An original, its name in the backup, and its length in bytes.
 type Stored = (FileHash, OriginalId, u64);
 
-/// A batch of originals that the ledger lists in this bucket, from photos that changed after a
+/// A batch of originals that the ledger lists in this backup, from photos that changed after a
 /// cursor, and the cursor that the batch reaches.
 async fn stored(backup: &Backup, name: &str, seen: Cursor) -> Result<(Vec<Stored>, Cursor)> {
     let name = name.to_owned();
@@ -297,7 +297,7 @@ async fn faults(
 ) -> Result<Faults> {
     let looks = stored.into_iter().map(|(id, object, size)| async move {
         // Listings do not show every kind of archive.
-        let is_doubted = backup.link().archived.has(name, &id);
+        let is_doubted = backup.connection().archived.has(name, &id);
         (id, inventory.check(object, size, budget, is_doubted).await)
     });
     let mut looks = stream::iter(looks).buffer_unordered(AT_ONCE);
@@ -305,22 +305,22 @@ async fn faults(
     while let Some((id, found)) = looks.next().await {
         match found {
             Ok(()) => {}
-            Err(BucketError::Archived { .. }) => faults.archived.push(id),
-            Err(BucketError::Missing { .. } | BucketError::Damaged { .. }) => {
+            Err(BackupStoreError::Archived { .. }) => faults.archived.push(id),
+            Err(BackupStoreError::Missing { .. } | BackupStoreError::Damaged { .. }) => {
                 faults.missing.push(id);
             }
-            Err(error) => return Err(bucket_error(error)),
+            Err(error) => return Err(store_error(error)),
         }
     }
     Ok(faults)
 }
 
-/// Records in the ledger that the bucket does not hold these originals.
+/// Records in the ledger that the backup does not hold these originals.
 pub(crate) async fn take_back(backup: &Backup, name: &str, missing: &[FileHash]) -> Result<()> {
     for part in missing.chunks(PHOTOS_PER_PAYLOAD) {
         let edit = LibraryEdit::Lost {
             originals: part.to_vec(),
-            bucket: Some(name.to_owned()),
+            backup: Some(name.to_owned()),
         };
         send(backup, vec![edit.encode()]).await?;
     }

@@ -1,9 +1,9 @@
-//! The manifest of a checkpoint in the bucket. It says which household and block the checkpoint belongs
+//! The manifest of a checkpoint in the backup. It says which household and block the checkpoint belongs
 //! to, and identifies its content.
 
 use bytes::Bytes;
-use kinfolio_backup_branches::bucket_error;
-use kinfolio_backup_store::{Bucket, BucketError, Content};
+use kinfolio_backup_branches::store_error;
+use kinfolio_backup_store::{BackupStore, BackupStoreError, Content};
 use kinfolio_catalog::CHECKPOINT_FORMAT;
 use kinfolio_core::error::Result;
 use kinfolio_node::{HouseholdId, Tip};
@@ -88,19 +88,19 @@ impl CheckpointManifest {
 }
 
 /// The number of the last manifest. The search starts at a manifest that is known to exist.
-pub(crate) async fn last_manifest(bucket: &Bucket, noted: Option<u64>) -> Result<Option<u64>> {
-    Numbered::Cards.last(bucket, noted).await
+pub(crate) async fn last_manifest(store: &BackupStore, noted: Option<u64>) -> Result<Option<u64>> {
+    Numbered::Cards.last(store, noted).await
 }
 
 /// The manifest with this number. `None` if it cannot be read.
 pub(crate) async fn read_manifest(
-    bucket: &Bucket,
+    store: &BackupStore,
     number: u64,
 ) -> Result<Option<CheckpointManifest>> {
-    match bucket.manifest(number).await {
+    match store.manifest(number).await {
         Ok(bytes) => Ok(CheckpointManifest::decode(&bytes)),
-        Err(BucketError::Missing { .. } | BucketError::Damaged { .. }) => Ok(None),
-        Err(error) => Err(bucket_error(error)),
+        Err(BackupStoreError::Missing { .. } | BackupStoreError::Damaged { .. }) => Ok(None),
+        Err(error) => Err(store_error(error)),
     }
 }
 

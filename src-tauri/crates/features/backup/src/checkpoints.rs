@@ -1,4 +1,4 @@
-//! Stores checkpoints in the bucket, so that a device restored from it need not replay the whole
+//! Stores checkpoints in the backup, so that a device restored from it need not replay the whole
 //! ledger before it shows photos.
 //!
 //! One device stores each checkpoint. It claims the task through the ledger, and needs a verified
@@ -8,8 +8,8 @@
 
 use std::time::Duration;
 
-use kinfolio_backup_branches::bucket_error;
-use kinfolio_backup_store::{Bucket, BucketError};
+use kinfolio_backup_branches::store_error;
+use kinfolio_backup_store::{BackupStore, BackupStoreError};
 use kinfolio_catalog::CHECKPOINT_FORMAT;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::tasks::power;
@@ -34,10 +34,10 @@ const PART_MIN: u64 = 4;
 /// claim adds a block, so this does not retry with each block.
 const LOOK_AGAIN: Duration = Duration::from_secs(30);
 
-/// Stores checkpoints when they are due. Remembers what is in the bucket.
+/// Stores checkpoints when they are due. Remembers what is in the backup.
 #[derive(Default)]
 pub(crate) struct Checkpoints {
-    /// The bucket.
+    /// The backup.
     of: Option<String>,
     /// The number of the last manifest, and how many edits it saves a device of this version.
     last: Option<(u64, u64)>,
@@ -56,7 +56,7 @@ impl Worker<Backup> for Checkpoints {
     const WORK: power::Work = power::Work::InternetTransfer;
     const ASKS_POWER_ITSELF: bool = true;
     const ERRORS: Errors<Backup> =
-        Errors::Shown(|backup, error| backup.link().report(Work::Checkpoints, error));
+        Errors::Shown(|backup, error| backup.connection().report(Work::Checkpoints, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::Ledger, Trigger::Household];
     const COLLECT: Duration = Duration::from_secs(2);
     const PAUSES: (Duration, Duration) = (Duration::from_secs(5), Duration::from_secs(600));
@@ -67,13 +67,13 @@ impl Worker<Backup> for Checkpoints {
         if !may_claim(backup) || !is_due(edits, None) {
             return Ok(Next::Change);
         }
-        let Some(bucket) = backup.link().open().await.transpose()? else {
+        let Some(store) = backup.connection().open().await.transpose()? else {
             return Ok(Next::Change);
         };
-        if !backup.power().allows(transfer_to(&bucket)) {
+        if !backup.power().allows(transfer_to(&store)) {
             return Ok(Next::Change);
         }
-        let address = bucket.to_string();
+        let address = store.to_string();
         if self.of.as_ref() != Some(&address) {
             *self = Self {
                 of: Some(address.clone()),
@@ -84,9 +84,9 @@ impl Worker<Backup> for Checkpoints {
         if !is_due(edits, saved(self)) {
             return Ok(Next::Change);
         }
-        self.last = look(backup, &bucket, self.last.map(|(number, _)| number)).await?;
+        self.last = look(backup, &store, self.last.map(|(number, _)| number)).await?;
         if !is_due(edits, saved(self)) {
-            clear(backup, &bucket, self.last.map(|(number, _)| number)).await?;
+            clear(backup, &store, self.last.map(|(number, _)| number)).await?;
             return Ok(Next::Change);
         }
         let number = self.last.map_or(0, |(number, _)| number + 1);
@@ -102,11 +102,11 @@ impl Worker<Backup> for Checkpoints {
             Turn::Ours(token) => Some(token),
             Turn::Undecided if is_repeated => None,
             // Nobody can claim again a checkpoint that was stored once and is gone.
-            Turn::Done if !has_card(&bucket, number).await? => None,
+            Turn::Done if !has_card(&store, number).await? => None,
             Turn::Done | Turn::Theirs | Turn::Undecided => return Ok(Next::After(LOOK_AGAIN)),
         };
         self.claimed = Some(task.clone());
-        let storing = store(backup, &bucket, number, saved(self));
+        let storing = store(backup, &store, number, saved(self));
         match while_held(backup, &task, token.filter(|_| !is_repeated), storing).await? {
             Stored::Ours(edits) => self.last = Some((number, edits)),
             Stored::Theirs => {}
@@ -132,11 +132,15 @@ enum Stored {
 
 /// The number of the last manifest, and how many edits it saves. It saves none if its content has an
 /// older format or belongs to an abandoned branch.
-async fn look(backup: &Backup, bucket: &Bucket, noted: Option<u64>) -> Result<Option<(u64, u64)>> {
-    let Some(number) = last_manifest(bucket, noted).await? else {
+async fn look(
+    backup: &Backup,
+    store: &BackupStore,
+    noted: Option<u64>,
+) -> Result<Option<(u64, u64)>> {
+    let Some(number) = last_manifest(store, noted).await? else {
         return Ok(None);
     };
-    let manifest = read_manifest(bucket, number).await?;
+    let manifest = read_manifest(store, number).await?;
     let Some(manifest) = manifest.filter(|manifest| manifest.format >= CHECKPOINT_FORMAT) else {
         return Ok(Some((number, 0)));
     };
@@ -146,12 +150,17 @@ async fn look(backup: &Backup, bucket: &Bucket, noted: Option<u64>) -> Result<Op
     Ok(Some((number, if was_left { 0 } else { manifest.edits })))
 }
 
-async fn has_card(bucket: &Bucket, number: u64) -> Result<bool> {
-    bucket.has_card(number).await.map_err(bucket_error)
+async fn has_card(store: &BackupStore, number: u64) -> Result<bool> {
+    store.has_card(number).await.map_err(store_error)
 }
 
 /// Stores checkpoint `number`, and deletes the ones that it replaces.
-async fn store(backup: &Backup, bucket: &Bucket, number: u64, last: Option<u64>) -> Result<Stored> {
+async fn store(
+    backup: &Backup,
+    store: &BackupStore,
+    number: u64,
+    last: Option<u64>,
+) -> Result<Stored> {
     let here = backup.clone();
     let left = backup.tasks().blocking(move || spool::left(&here)).await?;
     let manifest = match left
@@ -159,7 +168,7 @@ async fn store(backup: &Backup, bucket: &Bucket, number: u64, last: Option<u64>)
     {
         Some(manifest) => manifest,
         None => {
-            clear(backup, bucket, number.checked_sub(1)).await?;
+            clear(backup, store, number.checked_sub(1)).await?;
             let here = backup.clone();
             let Some(manifest) = backup.tasks().blocking(move || spool::fill(&here)).await? else {
                 return Ok(Stored::Unfit);
@@ -167,34 +176,34 @@ async fn store(backup: &Backup, bucket: &Bucket, number: u64, last: Option<u64>)
             manifest
         }
     };
-    // A checkpoint that is ahead of the ledger in the bucket is useless.
-    ledger::reach(backup, bucket, manifest.tip.height).await?;
+    // A checkpoint that is ahead of the ledger in the backup is useless.
+    ledger::reach(backup, store, manifest.tip.height).await?;
     let bytes = spool::read(backup.layout()).await?;
-    if let Err(error) = bucket.put_content(manifest.content(), bytes).await {
-        if let BucketError::Source { .. } = error {
+    if let Err(error) = store.put_content(manifest.content(), bytes).await {
+        if let BackupStoreError::Source { .. } = error {
             spool::clear(backup.layout())?;
         }
-        return Err(bucket_error(error));
+        return Err(store_error(error));
     }
-    let created = bucket.create_manifest(number, manifest.encode()).await;
-    if !created.map_err(bucket_error)? {
-        clear(backup, bucket, Some(number)).await?;
+    let created = store.create_manifest(number, manifest.encode()).await;
+    if !created.map_err(store_error)? {
+        clear(backup, store, Some(number)).await?;
         return Ok(Stored::Theirs);
     }
     spool::clear(backup.layout())?;
-    tracing::info!(number, height = manifest.tip.height, %bucket, "stored a checkpoint in the bucket");
-    delete_old(bucket, number).await?;
+    tracing::info!(number, height = manifest.tip.height, bucket = %store, "stored a checkpoint in the bucket");
+    delete_old(store, number).await?;
     Ok(Stored::Ours(manifest.edits))
 }
 
 /// Deletes the contents of all checkpoints except the last two.
-async fn delete_old(bucket: &Bucket, last: u64) -> Result<()> {
+async fn delete_old(store: &BackupStore, last: u64) -> Result<()> {
     for number in (0..last.saturating_sub(1)).rev() {
-        let Some(old) = read_manifest(bucket, number).await? else {
+        let Some(old) = read_manifest(store, number).await? else {
             break;
         };
-        let deleted = bucket.delete_content(old.content()).await;
-        if !deleted.map_err(bucket_error)? {
+        let deleted = store.delete_content(old.content()).await;
+        if !deleted.map_err(store_error)? {
             break;
         }
     }
@@ -203,7 +212,7 @@ async fn delete_old(bucket: &Bucket, last: u64) -> Result<()> {
 
 /// Deletes an unfinished checkpoint. If one of the last two manifests, of which `last` is the later
 /// one, refers to it, only the local file is deleted.
-async fn clear(backup: &Backup, bucket: &Bucket, last: Option<u64>) -> Result<()> {
+async fn clear(backup: &Backup, store: &BackupStore, last: Option<u64>) -> Result<()> {
     if !spool::is_there(backup.layout()) {
         return Ok(());
     }
@@ -211,12 +220,12 @@ async fn clear(backup: &Backup, bucket: &Bucket, last: Option<u64>) -> Result<()
     if let Some(ours) = backup.tasks().blocking(move || spool::left(&here)).await? {
         let mut is_named = false;
         for number in last.map_or(0..0, |last| last.saturating_sub(1)..last + 1) {
-            let manifest = read_manifest(bucket, number).await?;
+            let manifest = read_manifest(store, number).await?;
             is_named |= manifest.is_some_and(|manifest| manifest.content() == ours.content());
         }
         if !is_named {
-            let deleted = bucket.delete_content(ours.content()).await;
-            deleted.map_err(bucket_error)?;
+            let deleted = store.delete_content(ours.content()).await;
+            deleted.map_err(store_error)?;
         }
     }
     spool::clear(backup.layout())

@@ -1,7 +1,7 @@
-//! Tasks in the bucket that one device does for the whole household. It claims a task through the
+//! Tasks in the backup that one device does for the whole household. It claims a task through the
 //! ledger, and renews the claim while it works.
 //!
-//! If a claim is lost, the device does not stop: every task in the bucket may be done twice, and
+//! If a claim is lost, the device does not stop: every task in the backup may be done twice, and
 //! the next device with the claim finds it done.
 
 use std::pin::pin;

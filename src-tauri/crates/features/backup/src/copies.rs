@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use async_trait::async_trait;
 use futures_util::{StreamExt, TryStreamExt};
-use kinfolio_backup_branches::bucket_error;
-use kinfolio_backup_store::BucketError;
+use kinfolio_backup_branches::store_error;
+use kinfolio_backup_store::BackupStoreError;
 use kinfolio_catalog::FileHash;
 use kinfolio_core::error::Result;
-use kinfolio_core::services::{BackupCopies, BackupPlace, ByteStream, Presence};
+use kinfolio_core::services::{BackupCopies, ByteStream, KnownBackup, Presence};
 
 use crate::original_check::{self, open_at};
 use crate::work::Work;
@@ -17,30 +17,30 @@ use crate::{Backup, check_request, messages, moving, previews, rehearsal};
 #[async_trait]
 impl BackupCopies for Backup {
     async fn fetch(&self, id: FileHash, size: u64, offset: u64) -> Result<Option<ByteStream>> {
-        let Some(bucket) = self.link().open().await else {
+        let Some(store) = self.connection().open().await else {
             return Ok(None);
         };
         let object = original_check::object(self, id).await?;
-        let bucket = bucket?;
-        match open_at(&bucket, object, size, offset).await {
+        let store = store?;
+        match open_at(&store, object, size, offset).await {
             Ok(bytes) => {
                 let here = self.clone();
                 let bytes = bytes.inspect_err(move |error| {
-                    if let BucketError::Damaged { .. } = error {
-                        here.copies().suspects.bucket(id);
+                    if let BackupStoreError::Damaged { .. } = error {
+                        here.copies().suspects.backup(id);
                     }
                 });
                 Ok(Some(bytes.map_err(std::io::Error::other).boxed()))
             }
-            Err(BucketError::Missing { .. }) => {
-                self.copies().suspects.bucket(id);
-                moving::fetch_elsewhere(self, &bucket, id, size, offset).await
+            Err(BackupStoreError::Missing { .. }) => {
+                self.copies().suspects.backup(id);
+                moving::fetch_elsewhere(self, &store, id, size, offset).await
             }
             Err(error) => {
-                if let BucketError::Damaged { .. } = error {
-                    self.copies().suspects.bucket(id);
+                if let BackupStoreError::Damaged { .. } = error {
+                    self.copies().suspects.backup(id);
                 }
-                Err(bucket_error(error))
+                Err(store_error(error))
             }
         }
     }
@@ -52,45 +52,50 @@ impl BackupCopies for Backup {
         offset: u64,
     ) -> Result<Option<ByteStream>> {
         let household = self.node().status().household_id;
-        let Some(bucket) = self.link().origin.open(household, &self.link().keys).await else {
+        let Some(store) = self
+            .connection()
+            .origin
+            .open(household, &self.connection().keys)
+            .await
+        else {
             return Ok(None);
         };
         let object = original_check::object(self, id).await?;
-        let bucket = bucket?;
-        match open_at(bucket, object, size, offset).await {
+        let store = store?;
+        match open_at(store, object, size, offset).await {
             Ok(bytes) => Ok(Some(bytes.map_err(std::io::Error::other).boxed())),
-            Err(BucketError::Missing { .. }) => {
-                moving::fetch_elsewhere(self, bucket, id, size, offset).await
+            Err(BackupStoreError::Missing { .. }) => {
+                moving::fetch_elsewhere(self, store, id, size, offset).await
             }
-            Err(error) => Err(bucket_error(error)),
+            Err(error) => Err(store_error(error)),
         }
     }
 
     fn found_missing(&self, lost: &BTreeSet<FileHash>) {
-        let link = self.link();
-        link.note(|status| status.lost = lost.len() as u64);
-        match (lost.first(), link.address()) {
-            (Some(first), Some(bucket)) => {
+        let connection = self.connection();
+        connection.note(|status| status.lost = lost.len() as u64);
+        match (lost.first(), connection.address()) {
+            (Some(first), Some(store)) => {
                 let told = messages::ORIGINALS_LOST
                     .with("count", lost.len())
-                    .with("bucket", bucket)
+                    .with("bucket", store)
                     .with("first", first);
-                link.report_problem(Work::Lost, told);
+                connection.report_problem(Work::Lost, told);
             }
-            _ => link.clear_problem(Work::Lost),
+            _ => connection.clear_problem(Work::Lost),
         }
     }
 
     fn request_check(&self) {
-        match self.link().connected_name() {
+        match self.connection().connected_name() {
             Some(name) if name.starts_with("file:") => check_request::request_check(self, &name),
-            Some(_) => self.link().notify_disk_change(),
+            Some(_) => self.connection().notify_disk_change(),
             None => {}
         }
     }
 
     fn request_scrub(&self) -> Result<()> {
-        if let Some(address) = self.link().address_in_ledger() {
+        if let Some(address) = self.connection().address_in_ledger() {
             for name in self.projection().view().stored_at(&address)?.keys() {
                 rehearsal::request(self, name);
             }
@@ -99,7 +104,7 @@ impl BackupCopies for Backup {
     }
 
     fn note_arrived(&self, count: u64) {
-        self.link().note(|status| status.arrived += count);
+        self.connection().note(|status| status.arrived += count);
     }
 
     async fn fetch_previews(&self, id: FileHash) -> Result<bool> {

@@ -4,8 +4,8 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use kinfolio_backup_branches::{as_bucket_error, bucket_error};
-use kinfolio_backup_store::{Address, Bucket, BucketError};
+use kinfolio_backup_branches::{as_store_error, store_error};
+use kinfolio_backup_store::{Address, BackupStore, BackupStoreError};
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
@@ -14,13 +14,16 @@ use parking_lot::Mutex;
 pub use kinfolio_backup_store::Credentials;
 
 /// The bucket at this address, with the credentials of the library in `root`. Sends no request.
-pub(crate) fn connect(root: &Path, url: &str) -> Result<Bucket> {
-    let address = url.parse().map_err(bucket_error)?;
+pub(crate) fn connect(root: &Path, url: &str) -> Result<BackupStore> {
+    let address = url.parse().map_err(store_error)?;
     connect_with(&address, saved(root, &address)?.as_ref())
 }
 
 /// The same with these credentials, or else the environment's.
-pub(crate) fn connect_with(address: &Address, credentials: Option<&Credentials>) -> Result<Bucket> {
+pub(crate) fn connect_with(
+    address: &Address,
+    credentials: Option<&Credentials>,
+) -> Result<BackupStore> {
     let environment = kinfolio_environment::variables()
         .into_iter()
         .filter_map(|(name, value)| Some((name.into_string().ok()?, value.into_string().ok()?)));
@@ -28,8 +31,8 @@ pub(crate) fn connect_with(address: &Address, credentials: Option<&Credentials>)
         Some(credentials) => credentials.variables(address, environment),
         None => Ok(environment.collect()),
     };
-    let opened = variables.and_then(|variables| Bucket::open(address, variables));
-    opened.map_err(bucket_error)
+    let opened = variables.and_then(|variables| BackupStore::open(address, variables));
+    opened.map_err(store_error)
 }
 
 /// Whether the library in `root` has no credentials at all for the cloud at this address. Sends no request.
@@ -40,8 +43,8 @@ pub fn are_missing(root: &Path, url: &str) -> bool {
     is_cloud
         && connect(root, url).is_err_and(|error| {
             matches!(
-                as_bucket_error(&error),
-                Some(BucketError::NoCredentials { .. })
+                as_store_error(&error),
+                Some(BackupStoreError::NoCredentials { .. })
             )
         })
 }

@@ -1,4 +1,4 @@
-//! Identifies the backup at the bucket's address when that is a folder. Several disks may alternate
+//! Identifies the backup at the backup's address when that is a folder. Several disks may alternate
 //! there. It may also be an empty mount point or another household's backup.
 //!
 //! Each backup has a marker file with an id. In the ledger, the first backup at the chosen address has just
@@ -18,8 +18,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kinfolio_backup_branches::bucket_error;
-use kinfolio_backup_store::Bucket;
+use kinfolio_backup_branches::store_error;
+use kinfolio_backup_store::BackupStore;
 use kinfolio_catalog::FileHash;
 use kinfolio_common::files;
 use kinfolio_core::backup_name::address_of;
@@ -27,20 +27,20 @@ use kinfolio_core::copies::copy_counts::{CopyCounts, OnDisk};
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::folder::layout::Layout;
 use kinfolio_core::household::settings::settings;
-use kinfolio_core::services::BackupPlace;
+use kinfolio_core::services::KnownBackup;
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_node::TaskName;
 
 use crate::checking::take_back;
 use crate::claim::{Turn, claim, finish, may_claim};
+use crate::connection::{Disk, is_absent};
 use crate::error::BackupError;
-use crate::link::{Disk, is_absent};
 use crate::local::folder_of;
 use crate::marker::{DiskError, Mark, Refused, intact_mark};
 use crate::setup::{FIRST, create_folder, disk_id};
 use crate::{Backup, check_request, segment_position};
 
-/// Whether a bucket has a marker.
+/// Whether a backup has a marker.
 pub(crate) enum Marked {
     /// It already had one.
     Before,
@@ -51,14 +51,14 @@ pub(crate) enum Marked {
 }
 
 /// Writes the folder's marker before anything is recorded as stored there.
-pub(crate) async fn marked(backup: &Backup, bucket: &Bucket) -> Result<Marked> {
-    if bucket.is_marked() {
+pub(crate) async fn marked(backup: &Backup, store: &BackupStore) -> Result<Marked> {
+    if store.is_marked() {
         return Ok(Marked::Before);
     }
     if !backup.may_record() {
         return Ok(Marked::NotYet);
     }
-    let address = bucket.to_string();
+    let address = store.to_string();
     // Two PCs may have different disks at the same address.
     let task = format!("mark the first backup disk at {address}");
     let task = TaskName::new(task.as_bytes()).map_err(BackupError::Task)?;
@@ -66,7 +66,7 @@ pub(crate) async fn marked(backup: &Backup, bucket: &Bucket) -> Result<Marked> {
         match claim(backup, &task).await? {
             Turn::Ours(token) => (Some(token), true),
             // This may be the first disk, with its marker deleted.
-            Turn::Done => (None, segment_position::fits(backup, bucket).await?),
+            Turn::Done => (None, segment_position::fits(backup, store).await?),
             Turn::Theirs | Turn::Undecided => return Ok(Marked::NotYet),
         }
     } else {
@@ -80,7 +80,7 @@ pub(crate) async fn marked(backup: &Backup, bucket: &Bucket) -> Result<Marked> {
         [disk] if disk != FIRST => Mark::again(household, disk),
         _ => Mark::new(household, first),
     };
-    let name = put_mark(backup, bucket, mark).await?;
+    let name = put_mark(backup, store, mark).await?;
     if let Some(token) = token {
         finish(backup, task, token).await?;
     }
@@ -91,24 +91,24 @@ pub(crate) async fn marked(backup: &Backup, bucket: &Bucket) -> Result<Marked> {
     Ok(Marked::Now)
 }
 
-/// Writes a bucket's marker and returns the bucket's new name. `None` if another device was faster.
-async fn put_mark(backup: &Backup, bucket: &Bucket, mut mark: Mark) -> Result<Option<String>> {
-    bucket.reach().await.map_err(bucket_error)?;
+/// Writes a backup's marker and returns the backup's new name. `None` if another device was faster.
+async fn put_mark(backup: &Backup, store: &BackupStore, mut mark: Mark) -> Result<Option<String>> {
+    store.reach().await.map_err(store_error)?;
     let household = backup.node().status().household_id;
-    if intact_mark(bucket, household).await?.is_some() {
+    if intact_mark(store, household).await?.is_some() {
         return Ok(None);
     }
-    mark.address = backup.link().chosen_address();
-    let is_damaged = !matches!(bucket.mark().await, Ok(None));
-    let is_written = mark.write(bucket, is_damaged).await?;
-    let address = mark.address.clone().unwrap_or_else(|| bucket.to_string());
+    mark.address = backup.connection().chosen_address();
+    let is_damaged = !matches!(store.mark().await, Ok(None));
+    let is_written = mark.write(store, is_damaged).await?;
+    let address = mark.address.clone().unwrap_or_else(|| store.to_string());
     Ok(is_written.then(|| mark.name(&address)))
 }
 
 /// Starts a new backup on the connected disk, unless it already is one of this household's backups.
 ///
 /// # Errors
-/// No bucket is set, it is not a folder, or it holds another household's backup.
+/// No backup is set, it is not a folder, or it holds another household's backup.
 pub async fn add_disk(backup: &Backup) -> Result<()> {
     match connected(backup).await? {
         Connected::Known(_) => Ok(()),
@@ -122,13 +122,15 @@ pub async fn add_disk(backup: &Backup) -> Result<()> {
 /// # Errors
 /// As [`add_disk`]. Or no disk is connected, or `old` does not say which disk is meant.
 pub async fn replace_disk(backup: &Backup, old: Option<&str>) -> Result<()> {
-    let link = backup.link();
+    let connection = backup.connection();
     let here = match connected(backup).await? {
         Connected::Known(name) => Some(name),
-        Connected::Refused(_) if link.has_disk_at_address() => None,
+        Connected::Refused(_) if connection.has_disk_at_address() => None,
         Connected::Refused(error) => return Err(error),
     };
-    let address = link.address_in_ledger().ok_or(BackupError::NoBucket)?;
+    let address = connection
+        .address_in_ledger()
+        .ok_or(BackupError::NoBackup)?;
     let mut others = known_disks(backup, &address).await?;
     others.retain(|disk| here.as_deref().map(disk_id) != Some(disk.as_str()));
     let old = match (old, &others[..]) {
@@ -157,9 +159,9 @@ pub async fn replace_disk(backup: &Backup, old: Option<&str>) -> Result<()> {
         .all(|disk| disk != FIRST || old == Some(FIRST));
     if is_first {
         // Otherwise the new disk would be reported as an older copy of the old one.
-        let progress = backup.layout().bucket_ledger();
+        let progress = backup.layout().backup_ledger();
         files::ignore_missing(files::remove_file(&progress)).doing("remove", &progress)?;
-        link.forget_disk();
+        connection.forget_disk();
     }
     start(backup, &new, is_first).await
 }
@@ -173,16 +175,21 @@ enum Connected {
 }
 
 async fn connected(backup: &Backup) -> Result<Connected> {
-    match backup.link().open().await.ok_or(BackupError::NoBucket)? {
-        Ok(bucket) if bucket.is_folder() => Ok(Connected::Known(bucket.to_string())),
-        Ok(bucket) => {
-            let bucket = bucket.to_string();
-            Err(DiskError::NoFolder { bucket }.into())
+    match backup
+        .connection()
+        .open()
+        .await
+        .ok_or(BackupError::NoBackup)?
+    {
+        Ok(store) if store.is_folder() => Ok(Connected::Known(store.to_string())),
+        Ok(store) => {
+            let store = store.to_string();
+            Err(DiskError::NoFolder { store }.into())
         }
         Err(error) => match error.of_feature().and_then(DiskError::refused) {
             Some(Refused::Empty | Refused::Foreign) => Ok(Connected::Refused(error)),
             // A disk with other files on it lacks the backup's folder.
-            None if is_absent(&error) && backup.link().has_disk_at_address() => {
+            None if is_absent(&error) && backup.connection().has_disk_at_address() => {
                 Ok(Connected::Refused(error))
             }
             Some(Refused::OtherHousehold) | None => Err(error),
@@ -190,24 +197,24 @@ async fn connected(backup: &Backup) -> Result<Connected> {
     }
 }
 
-/// The refused place as a bucket. Its folder is created if the disk lacks it.
-async fn empty_place(backup: &Backup) -> Result<Bucket> {
-    let link = backup.link();
-    let address = link.address().ok_or(BackupError::NoBucket)?;
+/// The refused place as a backup. Its folder is created if the disk lacks it.
+async fn empty_place(backup: &Backup) -> Result<BackupStore> {
+    let connection = backup.connection();
+    let address = connection.address().ok_or(BackupError::NoBackup)?;
     if let Some(folder) = folder_of(&address)
-        && link.has_disk_at_address()
+        && connection.has_disk_at_address()
     {
         block_in_place(|| create_folder(&folder, &address))?;
     }
-    let bucket = link.open_unchecked().await?;
-    bucket.is_conditional().await.map_err(bucket_error)?;
-    Ok(bucket)
+    let store = connection.open_unchecked().await?;
+    store.is_conditional().await.map_err(store_error)?;
+    Ok(store)
 }
 
-async fn start(backup: &Backup, bucket: &Bucket, is_first: bool) -> Result<()> {
+async fn start(backup: &Backup, store: &BackupStore, is_first: bool) -> Result<()> {
     let mark = Mark::new(backup.node().status().household_id, is_first);
-    put_mark(backup, bucket, mark).await?;
-    backup.link().open().await.transpose().map(drop)
+    put_mark(backup, store, mark).await?;
+    backup.connection().open().await.transpose().map(drop)
 }
 
 /// The ids of the disks at this address that hold originals.
@@ -222,7 +229,7 @@ async fn known_disks(backup: &Backup, address: &str) -> Result<Vec<String>> {
 async fn forget_copies(backup: &Backup, address: &str, disk: &str) -> Result<()> {
     let own = BTreeSet::from_iter(
         settings(backup)
-            .bucket
+            .backup
             .into_iter()
             .chain([address.to_owned()]),
     );
@@ -235,7 +242,7 @@ async fn forget_copies(backup: &Backup, address: &str, disk: &str) -> Result<()>
         let mut held = BTreeMap::<_, Vec<FileHash>>::new();
         view.visit_copies(&devices, |original, copies| {
             for (name, _) in copies
-                .buckets
+                .backups
                 .into_iter()
                 .filter(|(name, _)| disk_id(name) == disk)
             {
@@ -256,7 +263,7 @@ async fn forget_copies(backup: &Backup, address: &str, disk: &str) -> Result<()>
     Ok(())
 }
 
-/// The disks that alternate at the bucket's address, the first one first.
+/// The disks that alternate at the backup's address, the first one first.
 pub(crate) fn disks(
     layout: &Layout,
     here: Option<String>,

@@ -1,14 +1,14 @@
 //! Looks for work on other branches of the ledger while the library is open, and asks people about what waits.
 //!
-//! The regular look also shows when the bucket cannot be reached while there is nothing to store.
+//! The regular look also shows when the backup cannot be reached while there is nothing to store.
 
 use std::collections::BTreeMap;
 
 use kinfolio_backup_branches::joining::{
     Adopter, Line, Others, Own, WaitReason, Waiting, held, news,
 };
-use kinfolio_backup_branches::{self as branches, Part, as_bucket_error, bucket_error, segments};
-use kinfolio_backup_store::{Bucket, BucketError};
+use kinfolio_backup_branches::{self as branches, Part, as_store_error, segments, store_error};
+use kinfolio_backup_store::{BackupStore, BackupStoreError};
 use kinfolio_catalog::Held;
 use kinfolio_core::error::Result;
 use kinfolio_core::gate::Gate;
@@ -22,9 +22,9 @@ use kinfolio_node::Node;
 use kinfolio_node::engine::VotingStatus;
 use tokio::sync::watch;
 
+use crate::connection::LateChanges;
 use crate::error::BackupError;
 use crate::keys::fingerprint;
-use crate::link::LateChanges;
 use crate::segment_position::own_parts;
 use crate::work::Work;
 use crate::{Backup, bundles, messages, pace};
@@ -38,12 +38,12 @@ pub(crate) struct Joining;
 impl Worker<Backup> for Joining {
     const WORK: power::Work = power::Work::Essential;
     const ERRORS: Errors<Backup> =
-        Errors::Shown(|backup, error| backup.link().report(Work::Reach, error));
+        Errors::Shown(|backup, error| backup.connection().report(Work::Reach, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::BackupDisk];
     const NEEDS_PROOF: bool = false;
 
     fn own_changes(backup: &Backup) -> Option<watch::Receiver<()>> {
-        Some(backup.link().knowledge.other_work.subscribe())
+        Some(backup.connection().knowledge.other_work.subscribe())
     }
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
@@ -51,18 +51,18 @@ impl Worker<Backup> for Joining {
         if backup.may_record() {
             migrate(backup).await?;
         }
-        let Some(bucket) = backup.link().open().await.transpose()? else {
+        let Some(store) = backup.connection().open().await.transpose()? else {
             return Ok(Next::Change);
         };
         let mut others = backup.state.others.lock().await;
-        look(backup, &bucket, &mut others, None).await?;
-        Ok(Next::Within(pace::look_pause(backup, &bucket)))
+        look(backup, &store, &mut others, None).await?;
+        Ok(Next::Within(pace::look_pause(backup, &store)))
     }
 }
 
 /// Moves into the ledger what version 0.4 has kept on this device: removals, and the changes that wait.
 async fn migrate(backup: &Backup) -> Result<()> {
-    let knowledge = &backup.link().knowledge;
+    let knowledge = &backup.connection().knowledge;
     for device in knowledge.older_removals() {
         kinfolio_core::writing::reports::report(backup, device, false).await?;
     }
@@ -74,49 +74,49 @@ async fn migrate(backup: &Backup) -> Result<()> {
 }
 
 /// Adopts what is new now. Returns false if some of it waits for a person.
-pub(crate) async fn join_now(backup: &Backup, bucket: &Bucket) -> Result<bool> {
+pub(crate) async fn join_now(backup: &Backup, store: &BackupStore) -> Result<bool> {
     let mut others = backup.state.others.lock().await;
-    look(backup, bucket, &mut others, None).await?;
-    let status = backup.link().status();
+    look(backup, store, &mut others, None).await?;
+    let status = backup.connection().status();
     Ok(status.is_none_or(|status| status.late.is_empty()))
 }
 
 /// Adopts what is new, and says what waits. With `accepted`, the work of that device does not wait.
 async fn look(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     others: &mut Others,
     accepted: Option<DeviceId>,
 ) -> Result<()> {
-    let joined = join(backup, bucket, others, accepted).await;
+    let joined = join(backup, store, others, accepted).await;
     if let Err(error) = &joined {
         // Copies may have been dropped before they were stored.
         others.begin_again();
-        if let Some(BucketError::WrongKey { .. }) = as_bucket_error(error) {
-            note_left_out(backup, bucket, true)?;
+        if let Some(BackupStoreError::WrongKey { .. }) = as_store_error(error) {
+            note_left_out(backup, store, true)?;
         }
     }
-    joined.and(report(backup, bucket, others).await)
+    joined.and(report(backup, store, others).await)
 }
 
 async fn join(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     others: &mut Others,
     accepted: Option<DeviceId>,
 ) -> Result<()> {
-    let name = bucket.to_string();
-    let knowledge = &backup.link().knowledge;
-    let parts = own_parts(backup, bucket);
+    let name = store.to_string();
+    let knowledge = &backup.connection().knowledge;
+    let parts = own_parts(backup, store);
     let names = Vec::from_iter(parts.iter().map(Part::name));
-    let of = format!("{name} {} {}", names.join(" "), fingerprint(bucket));
+    let of = format!("{name} {} {}", names.join(" "), fingerprint(store));
     let is_first = others.of != of;
     if is_first {
         *others = Others::default();
     }
     let counts = |others: &Others| (others.entries.next, others.entries.next_fork);
     let before = counts(others);
-    others.entries.read_on(bucket, is_first).await?;
+    others.entries.read_on(store, is_first).await?;
     let is_changed = is_first || counts(others) != before;
     if is_changed || accepted.is_some() {
         others.begin_again();
@@ -140,7 +140,7 @@ async fn join(
     let mut is_new = accepted.is_some() || !strangers.is_empty();
     for line in &lines {
         is_new = match adopted.get(&line.part.name()) {
-            Some(&next) => is_new || segments::has(bucket, &line.part, next).await?,
+            Some(&next) => is_new || segments::has(store, &line.part, next).await?,
             None => true,
         };
     }
@@ -158,9 +158,9 @@ async fn join(
         let parts = &parts[..];
         let restored = None;
         let own = Own { parts, restored };
-        others.join(&mut adopter, bucket, &own, &lines).await?;
+        others.join(&mut adopter, store, &own, &lines).await?;
         others
-            .join_bundles(&mut adopter, bucket, &own, &strangers)
+            .join_bundles(&mut adopter, store, &own, &strangers)
             .await?;
         if adopter.adopted > 0 {
             let batches = adopter.adopted;
@@ -185,8 +185,8 @@ async fn join(
         knowledge.change(&name, |known| known.news = None)?;
     }
     if is_new || is_changed {
-        let is_left_out = is_left_out(backup, bucket, others, &parts).await?;
-        note_left_out(backup, bucket, is_left_out)?;
+        let is_left_out = is_left_out(backup, store, others, &parts).await?;
+        note_left_out(backup, store, is_left_out)?;
     }
     Ok(())
 }
@@ -226,7 +226,7 @@ fn progress(others: &Others) -> BTreeMap<String, u64> {
 /// Whether a restore would follow another branch, and would not adopt this device's work without a person.
 async fn is_left_out(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     others: &Others,
     own: &[Part],
 ) -> Result<bool> {
@@ -235,46 +235,46 @@ async fn is_left_out(
     }
     // Otherwise nobody can have left this device's branch.
     let has_epochs = !others.entries.all.is_empty();
-    if has_epochs && bucket.key_notice().await.map_err(bucket_error)?.is_some() {
+    if has_epochs && store.key_notice().await.map_err(store_error)?.is_some() {
         return Ok(true);
     }
     if !others.findings.signers.is_removed(backup.device()) {
         return Ok(false);
     }
     let household = Some(backup.node().status().household_id);
-    let newest = branches::newest(bucket, &others.entries.all, household).await?;
+    let newest = branches::newest(store, &others.entries.all, household).await?;
     Ok(newest.parts.last().map(|part| part.line) != own.last().map(|part| part.line))
 }
 
-fn note_left_out(backup: &Backup, bucket: &Bucket, is_left_out: bool) -> Result<()> {
-    let link = backup.link();
-    let name = bucket.to_string();
-    if link.knowledge.leaves_out_history(&name) != is_left_out {
+fn note_left_out(backup: &Backup, store: &BackupStore, is_left_out: bool) -> Result<()> {
+    let connection = backup.connection();
+    let name = store.to_string();
+    if connection.knowledge.leaves_out_history(&name) != is_left_out {
         let change =
             |known: &mut crate::knowledge::OfBackup| known.leaves_out_history = is_left_out;
-        link.knowledge.change(&name, change)?;
+        connection.knowledge.change(&name, change)?;
         // The copies are counted again.
-        link.notify_disk_change();
+        connection.notify_disk_change();
     }
     Ok(())
 }
 
-async fn report(backup: &Backup, bucket: &Bucket, others: &Others) -> Result<()> {
-    let link = backup.link();
-    let known = link.knowledge.of(&bucket.to_string());
+async fn report(backup: &Backup, store: &BackupStore, others: &Others) -> Result<()> {
+    let connection = backup.connection();
+    let known = connection.knowledge.of(&store.to_string());
     match known
         .news
         .filter(|(time_ms, _)| now_ms() - time_ms < NEWS_MS)
     {
-        Some((_, text)) => link.report_problem(Work::Diverged, news::as_trouble(text)),
-        None => link.clear_problem(Work::Diverged),
+        Some((_, text)) => connection.report_problem(Work::Diverged, news::as_trouble(text)),
+        None => connection.clear_problem(Work::Diverged),
     }
     if known.leaves_out_history {
-        link.report_problem(Work::LeftOut, messages::HISTORY_LEFT_OUT);
+        connection.report_problem(Work::LeftOut, messages::HISTORY_LEFT_OUT);
     } else {
-        link.clear_problem(Work::LeftOut);
+        connection.clear_problem(Work::LeftOut);
     }
-    let dismissed = link.local().get().dismissed;
+    let dismissed = connection.local().get().dismissed;
     let mut late = BTreeMap::new();
     let names = BTreeMap::from_iter(backup.projection().view().devices()?);
     for held in held_of_others(backup).await? {
@@ -296,7 +296,7 @@ async fn report(backup: &Backup, bucket: &Bucket, others: &Others) -> Result<()>
             name,
             reason,
         });
-    link.note(|status| status.late = late.collect());
+    connection.note(|status| status.late = late.collect());
     Ok(())
 }
 
@@ -314,17 +314,21 @@ async fn held_of_others(backup: &Backup) -> Result<Vec<Held>> {
 /// # Errors
 /// There is no backup, it cannot be read, or the ledger cannot write.
 pub async fn settle_late_changes(backup: &Backup, device: DeviceId, accepts: bool) -> Result<bool> {
-    let bucket = backup.link().open().await.ok_or(BackupError::NoBucket)??;
-    bundles::fetch_all(backup, &bucket).await?;
+    let store = backup
+        .connection()
+        .open()
+        .await
+        .ok_or(BackupError::NoBackup)??;
+    bundles::fetch_all(backup, &store).await?;
     let mut others = backup.state.others.lock().await;
-    look(backup, &bucket, &mut others, None).await?;
+    look(backup, &store, &mut others, None).await?;
     let waiting = others.findings.waiting.get(&device);
     let mut all_held = held_of_others(backup).await?;
     all_held.retain(|held| held.author == device);
     match (waiting, accepts) {
         (None, _) if all_held.is_empty() => return Ok(false),
         (Some(_), true) => {
-            look(backup, &bucket, &mut others, Some(device)).await?;
+            look(backup, &store, &mut others, Some(device)).await?;
             // Its later work waits again.
             others.begin_again();
         }
@@ -336,10 +340,10 @@ pub async fn settle_late_changes(backup: &Backup, device: DeviceId, accepts: boo
         (waiting, false) => {
             let keys = waiting.into_iter().flat_map(Waiting::dismissal);
             let keys = keys.chain(all_held.iter().map(|held| held.change.id.to_string()));
-            let local = backup.link().local();
+            let local = backup.connection().local();
             local.change(|local| local.dismissed.extend(keys))?;
         }
     }
-    report(backup, &bucket, &others).await?;
+    report(backup, &store, &others).await?;
     Ok(true)
 }

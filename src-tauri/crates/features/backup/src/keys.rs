@@ -22,8 +22,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use bytes::Bytes;
-use kinfolio_backup_branches::bucket_error;
-use kinfolio_backup_store::{Bucket, Seal};
+use kinfolio_backup_branches::store_error;
+use kinfolio_backup_store::{BackupStore, Seal};
 use kinfolio_core::error::{Result, node_error};
 use kinfolio_node::{KeyReplacement, Node, RecoveryKey};
 use parking_lot::Mutex;
@@ -49,9 +49,9 @@ pub(crate) fn seal_of(key: &RecoveryKey) -> Arc<Seal> {
     Arc::new(seal)
 }
 
-/// A text that changes whenever a bucket gets another key.
-pub(crate) fn fingerprint(bucket: &Bucket) -> String {
-    bucket.key_proofs("").concat()
+/// A text that changes whenever a backup gets another key.
+pub(crate) fn fingerprint(store: &BackupStore) -> String {
+    store.key_proofs("").concat()
 }
 
 impl Keys {
@@ -63,7 +63,7 @@ impl Keys {
         }
     }
 
-    /// The current keys. All buckets that were opened with them before are brought up to date, too.
+    /// The current keys. All backups that were opened with them before are brought up to date, too.
     pub(crate) fn seal(&self) -> Result<Arc<Seal>> {
         let mut known = self.known.lock();
         let replacement = self.node.key_replacement();
@@ -93,10 +93,10 @@ impl Keys {
         Ok(Arc::clone(&known.insert(Known { of, seal }).seal))
     }
 
-    /// Takes the newer keys that members have left for this device in `bucket`. Returns whether there were any.
-    pub(crate) async fn learn_from(&self, bucket: &Bucket) -> Result<bool> {
+    /// Takes the newer keys that members have left for this device in `store`. Returns whether there were any.
+    pub(crate) async fn learn_from(&self, store: &BackupStore) -> Result<bool> {
         let mut is_new = false;
-        while let Some(notice) = bucket.key_notice().await.map_err(bucket_error)?
+        while let Some(notice) = store.key_notice().await.map_err(store_error)?
             && self.take(notice)?
         {
             is_new = true;

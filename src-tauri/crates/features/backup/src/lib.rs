@@ -1,11 +1,11 @@
-//! The household's bucket. Each original is stored there once, by the device that wins the claim to
-//! it, and devices that lack it download it from there. The bucket also stores the ledger, so that
-//! a new device can be restored from the bucket and the recovery key alone, and checkpoints, which
+//! The household's backup. Each original is stored there once, by the device that wins the claim to
+//! it, and devices that lack it download it from there. The backup also stores the ledger, so that
+//! a new device can be restored from the backup and the recovery key alone, and checkpoints, which
 //! make that faster. Purged originals are deleted there.
 //!
-//! The household's settings name the bucket, unless this device's environment names another one
+//! The household's settings name the backup, unless this device's environment names another one
 //! (`KINFOLIO_BUCKET_URL`). Each device has its own [`credentials`] for the cloud.
-//! Problems with the bucket are reported and the work is tried again. Everything else continues.
+//! Problems with the backup are reported and the work is tried again. Everything else continues.
 
 mod archived;
 mod bundles;
@@ -15,6 +15,7 @@ mod checkpoint_manifest;
 mod checkpoints;
 pub mod choice;
 mod claim;
+mod connection;
 mod copies;
 pub mod credentials;
 mod disks;
@@ -23,7 +24,6 @@ mod joining;
 mod keys;
 mod knowledge;
 mod ledger;
-mod link;
 pub mod link_files;
 mod local;
 mod marker;
@@ -54,17 +54,17 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kinfolio_core::Core;
-use kinfolio_core::services::{BackupPlace, PhotoFiles};
+use kinfolio_core::services::{KnownBackup, PhotoFiles};
 use kinfolio_core::tasks::worker;
 use tokio::sync::Mutex;
 
 pub use bundles::take_before_removal;
+pub use connection::{BackupConnection, Disk, LateChanges, Status};
 pub use disks::{add_disk, replace_disk};
 pub use joining::settle_late_changes;
 pub use kinfolio_backup_branches::joining::WaitReason;
 pub use kinfolio_backup_branches::segments::SegmentError;
 pub use kinfolio_backup_store::{Remark, RemarkKind};
-pub use link::{Disk, LateChanges, Link, Status};
 pub use marker::{DiskError, Refused};
 pub use new_blocks::fetch as fetch_new_blocks;
 pub use new_versions::allow_new_versions;
@@ -72,7 +72,7 @@ pub use pace::note_use;
 pub use status::status;
 pub use voting::prepare as prepare_to_vote;
 
-/// How long closing waits for the bucket.
+/// How long closing waits for the backup.
 const FINISH_TIME_MAX: Duration = Duration::from_secs(3);
 
 /// The backup of an open library; clones share it.
@@ -80,13 +80,13 @@ const FINISH_TIME_MAX: Duration = Duration::from_secs(3);
 pub struct Backup {
     #[deref]
     core: Core,
-    link: Arc<Link>,
+    connection: Arc<BackupConnection>,
     state: Arc<State>,
 }
 
 #[derive(Default)]
 struct State {
-    /// How much of the ledger the bucket is known to hold.
+    /// How much of the ledger the backup is known to hold.
     kept: Mutex<ledger::Kept>,
     bundles: Mutex<bundles::Bundles>,
     /// What was read of the other branches.
@@ -103,21 +103,21 @@ struct State {
 }
 
 impl Backup {
-    /// The backup at `link`. Nothing is stored until [`start`].
-    pub fn new(core: Core, link: Arc<Link>) -> Self {
+    /// The backup at `connection`. Nothing is stored until [`start`].
+    pub fn new(core: Core, connection: Arc<BackupConnection>) -> Self {
         Self {
             core,
-            link,
+            connection,
             state: Arc::default(),
         }
     }
 
-    fn link(&self) -> &Link {
-        &self.link
+    fn connection(&self) -> &BackupConnection {
+        &self.connection
     }
 }
 
-/// Starts to store originals, ledger and checkpoints in the bucket, whenever one is set. Also
+/// Starts to store originals, ledger and checkpoints in the backup, whenever one is set. Also
 /// downloads new blocks of the ledger from there while no quorum is reachable. Runs in the
 /// background until the library closes. A long-running process needs this, a short command does
 /// not.
@@ -141,9 +141,9 @@ pub fn start(backup: &Backup, files: Arc<dyn PhotoFiles>) {
 /// Stores the last changes while the library closes. The PC may stay off for weeks.
 pub async fn finish(backup: &Backup) {
     let is_behind = status(backup).is_some_and(|status| status.blocks_behind > Some(0));
-    if is_behind && backup.may_record() && backup.link().connected_name().is_some() {
+    if is_behind && backup.may_record() && backup.connection().connected_name().is_some() {
         let flush = async {
-            bundles::flush(backup, &*backup.link().open().await?.ok()?)
+            bundles::flush(backup, &*backup.connection().open().await?.ok()?)
                 .await
                 .ok()
         };

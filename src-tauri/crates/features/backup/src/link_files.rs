@@ -2,16 +2,16 @@
 
 use kinfolio_backup_store::Address;
 use kinfolio_core::error::Result;
-use kinfolio_core::services::BackupPlace;
+use kinfolio_core::services::KnownBackup;
 
-pub use kinfolio_backup_branches::bucket_error;
-pub use kinfolio_backup_store::{BucketError, LinkFolder, Obstacle};
+pub use kinfolio_backup_branches::store_error;
+pub use kinfolio_backup_store::{BackupStoreError, LinkFolder, Obstacle};
 
 use crate::{Backup, credentials};
 
 /// The address of the backup, if that is in a cloud.
 pub fn cloud_of_backup(backup: &Backup) -> Option<String> {
-    let address = backup.link().address()?;
+    let address = backup.connection().address()?;
     cloud_address(&address).ok()
 }
 
@@ -20,14 +20,14 @@ pub fn cloud_of_backup(backup: &Backup) -> Option<String> {
 /// # Errors
 /// The text is no such address.
 pub fn cloud_address(text: &str) -> Result<String> {
-    let address: Address = text.parse().map_err(bucket_error)?;
+    let address: Address = text.parse().map_err(store_error)?;
     match address.folder() {
-        Some(_) => Err(bucket_error(NO_CLOUD)),
+        Some(_) => Err(store_error(NO_CLOUD)),
         None => Ok(address.to_string()),
     }
 }
 
-const NO_CLOUD: BucketError = BucketError::BadAddress {
+const NO_CLOUD: BackupStoreError = BackupStoreError::BadAddress {
     reason: "links need a cloud, so it must begin with az:// or s3://",
 };
 
@@ -36,7 +36,7 @@ const NO_CLOUD: BucketError = BucketError::BadAddress {
 /// # Errors
 /// The address is not that of a cloud, or this device has no credentials for it.
 pub fn open(backup: &Backup, address: &str, id: &[u8], expires_ms: i64) -> Result<LinkFolder> {
-    let bucket = credentials::connect(backup.layout().root(), &cloud_address(address)?)?;
-    let folder = bucket.link_folder(id, expires_ms / 1000);
-    folder.ok_or_else(|| bucket_error(NO_CLOUD))
+    let store = credentials::connect(backup.layout().root(), &cloud_address(address)?)?;
+    let folder = store.link_folder(id, expires_ms / 1000);
+    folder.ok_or_else(|| store_error(NO_CLOUD))
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Component, Path, PathBuf};
 use std::time::Duration;
 
-use kinfolio_backup_store::{Address, Bucket};
+use kinfolio_backup_store::{Address, BackupStore};
 use kinfolio_common::platform::{self, is_same_file_system};
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::Result;
@@ -62,12 +62,12 @@ pub(crate) struct FoundFolder {
 
 impl FoundFolder {
     /// `None` for a cloud. `root` is the library's folder.
-    pub(crate) fn new(setting: &str, bucket: &Bucket, root: &Path) -> Option<Self> {
-        let folder = bucket.folder()?;
+    pub(crate) fn new(setting: &str, store: &BackupStore, root: &Path) -> Option<Self> {
+        let folder = store.folder()?;
         Some(Self {
             setting: setting.to_owned(),
-            address: address_of(&bucket.local_name()).to_owned(),
-            known_at: Some(address_of(&bucket.to_string()).to_owned()),
+            address: address_of(&store.local_name()).to_owned(),
+            known_at: Some(address_of(&store.to_string()).to_owned()),
             disk: disk_id(folder),
             is_on_own_disk: is_with_originals(folder, root),
             library: real_path(root),

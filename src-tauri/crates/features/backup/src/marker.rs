@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use kinfolio_backup_branches::segments::{SegmentError, check, read};
-use kinfolio_backup_branches::{AWAY_PAUSE_MAX, Part, bucket_error};
-use kinfolio_backup_store::{Bucket, BucketError};
+use kinfolio_backup_branches::{AWAY_PAUSE_MAX, Part, store_error};
+use kinfolio_backup_store::{BackupStore, BackupStoreError};
 use kinfolio_catalog::Catalog;
 use kinfolio_core::error::{Code, FeatureError, LibraryError, Result};
 use kinfolio_core::folder::layout::Layout;
@@ -43,24 +43,24 @@ const NOBODYS: [&str; 8] = [
 /// Length of a disk's id in bytes.
 const ID_BYTES: usize = 4;
 
-/// Why nothing is stored in the folder at the bucket's address.
+/// Why nothing is stored in the folder at the backup's address.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DiskError {
     /// The folder is empty, but the backup was not.
     #[error(
-        "the backup folder {bucket} is empty, so nothing is stored there: its disk may not be connected. Connect the disk, or start a new backup in this folder with `kinfolio household --add-disk`"
+        "the backup folder {backup} is empty, so nothing is stored there: its disk may not be connected. Connect the disk, or start a new backup in this folder with `kinfolio household --add-disk`"
     )]
     Empty {
-        /// The bucket's address.
-        bucket: String,
+        /// The backup's address.
+        backup: String,
     },
     /// A disk is connected, and has nothing in the backup's place.
     #[error(
-        "the disk that is connected has no backup at {bucket}, so nothing is stored there. If it replaces the old disk, or the backup was erased, run `kinfolio household --replace-disk`. If the disks take turns, run `kinfolio household --add-disk`"
+        "the disk that is connected has no backup at {backup}, so nothing is stored there. If it replaces the old disk, or the backup was erased, run `kinfolio household --replace-disk`. If the disks take turns, run `kinfolio household --add-disk`"
     )]
     NewDisk {
-        /// The bucket's address.
-        bucket: String,
+        /// The backup's address.
+        backup: String,
     },
     /// A disk is to be replaced, and it is not clear which.
     #[error(
@@ -72,35 +72,35 @@ pub enum DiskError {
     },
     /// The folder holds other files.
     #[error(
-        "the folder {bucket} does not hold this household's backup, so nothing is stored there. Connect the backup disk, or start a new backup in this folder with `kinfolio household --add-disk`"
+        "the folder {backup} does not hold this household's backup, so nothing is stored there. Connect the backup disk, or start a new backup in this folder with `kinfolio household --add-disk`"
     )]
     Foreign {
-        /// The bucket's address.
-        bucket: String,
+        /// The backup's address.
+        backup: String,
     },
     /// The folder holds another household's backup.
     #[error(
-        "the folder {bucket} holds another household's backup, so nothing is stored there: connect this household's disk, or use another folder"
+        "the folder {backup} holds another household's backup, so nothing is stored there: connect this household's disk, or use another folder"
     )]
     OtherHousehold {
-        /// The bucket's address.
-        bucket: String,
+        /// The backup's address.
+        backup: String,
     },
     /// Disks can only alternate in a folder.
     #[error(
-        "the backup {bucket} is not in a folder, so it cannot have several disks: use the folder where the disks are mounted"
+        "the backup {backup} is not in a folder, so it cannot have several disks: use the folder where the disks are mounted"
     )]
     NoFolder {
-        /// The bucket's address.
-        bucket: String,
+        /// The backup's address.
+        backup: String,
     },
     /// The disk that this device was restored from is not connected.
     #[error(
-        "the disk at {bucket} is not the one that this device was restored from: connect that one"
+        "the disk at {backup} is not the one that this device was restored from: connect that one"
     )]
     OtherOrigin {
-        /// The bucket's address.
-        bucket: String,
+        /// The backup's address.
+        backup: String,
     },
 }
 
@@ -129,7 +129,7 @@ impl DiskError {
     }
 }
 
-/// What is at the bucket's address instead of a usable backup.
+/// What is at the backup's address instead of a usable backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refused {
     /// Nothing, perhaps an empty mount point.
@@ -186,14 +186,14 @@ impl Mark {
         self.household == household.to_string()
     }
 
-    /// Writes it into the bucket. Returns false if that has one already, unless this one `replaces` it.
-    pub(crate) async fn write(&self, bucket: &Bucket, replaces: bool) -> Result<bool> {
+    /// Writes it into the backup. Returns false if that has one already, unless this one `replaces` it.
+    pub(crate) async fn write(&self, store: &BackupStore, replaces: bool) -> Result<bool> {
         let bytes = serde_json::to_vec_pretty(self).map_err(|error| {
             let error = std::io::Error::other(error);
             LibraryError::io("write", "the backup's marker".as_ref(), error)
         })?;
-        let written = bucket.set_mark(bytes.into(), replaces).await;
-        written.map_err(bucket_error)
+        let written = store.set_mark(bytes.into(), replaces).await;
+        written.map_err(store_error)
     }
 
     /// The name of this disk at an address.
@@ -206,29 +206,32 @@ impl Mark {
     }
 }
 
-/// The bucket's marker. `None` if it has none that can be read.
-pub(crate) async fn mark_of(bucket: &Bucket) -> Result<Option<Mark>> {
-    match bucket.mark().await {
+/// The backup's marker. `None` if it has none that can be read.
+pub(crate) async fn mark_of(store: &BackupStore) -> Result<Option<Mark>> {
+    match store.mark().await {
         Ok(mark) => Ok(mark
             .and_then(|mark| serde_json::from_slice(&mark).ok())
             .filter(Mark::has_id)),
-        Err(BucketError::Damaged { .. }) => Ok(None),
-        Err(error) => Err(bucket_error(error)),
+        Err(BackupStoreError::Damaged { .. }) => Ok(None),
+        Err(error) => Err(store_error(error)),
     }
 }
 
 /// As [`mark_of`]. A marker that names another household beside the ledger of this one is damaged too.
-pub(crate) async fn intact_mark(bucket: &Bucket, household: HouseholdId) -> Result<Option<Mark>> {
-    let mark = mark_of(bucket).await?;
+pub(crate) async fn intact_mark(
+    store: &BackupStore,
+    household: HouseholdId,
+) -> Result<Option<Mark>> {
+    let mark = mark_of(store).await?;
     let is_damaged = mark.as_ref().is_some_and(|mark| !mark.is_of(household))
         && matches!(
-            read(bucket, &Part::FIRST, 0).await,
-            Ok(Some(segment)) if check(bucket, 0, &segment, household, 0).is_ok()
+            read(store, &Part::FIRST, 0).await,
+            Ok(Some(segment)) if check(store, 0, &segment, household, 0).is_ok()
         );
     Ok(mark.filter(|_| !is_damaged))
 }
 
-/// What a device knows about its household without a request to the bucket.
+/// What a device knows about its household without a request to the backup.
 pub(crate) struct KnownHousehold {
     pub(crate) layout: Layout,
     pub(crate) catalog: Catalog,
@@ -236,7 +239,7 @@ pub(crate) struct KnownHousehold {
 }
 
 impl KnownHousehold {
-    /// The bucket in this folder, with the household's name for it, and bound to the disk that is
+    /// The backup in this folder, with the household's name for it, and bound to the disk that is
     /// connected now. `is_claimed`: whether this device has left a marker or a placeholder at its address. There is no
     /// `setting` if the environment names the backup.
     ///
@@ -244,49 +247,49 @@ impl KnownHousehold {
     /// [`DiskError`] if the folder holds something else.
     pub(crate) async fn recognise(
         &self,
-        bucket: Bucket,
+        store: BackupStore,
         is_claimed: bool,
         setting: Option<&Setting>,
-    ) -> Result<Bucket> {
-        let address = bucket.to_string();
+    ) -> Result<BackupStore> {
+        let address = store.to_string();
         let household = self.node.status().household_id;
         // Before the marker is read, so that one that is written from now on counts as new.
-        let unmarked = bucket.clone().guarded(&address, false);
-        let mut mark = intact_mark(&bucket, household).await?;
+        let unmarked = store.clone().guarded(&address, false);
+        let mut mark = intact_mark(&store, household).await?;
         let mut is_taken = false;
         if mark.is_none() {
-            is_taken = self.is_taken(&bucket, is_claimed).await?;
+            is_taken = self.is_taken(&store, is_claimed).await?;
             // Other work may have begun the backup and recorded that meanwhile, so the folder is read last.
-            mark = intact_mark(&bucket, household).await?;
+            mark = intact_mark(&store, household).await?;
         }
         if let Some(mark) = mark {
             if !mark.is_of(household) {
-                return Err(DiskError::OtherHousehold { bucket: address }.into());
+                return Err(DiskError::OtherHousehold { backup: address }.into());
             }
             let known_at = match setting {
-                Some(setting) => self.address_in_ledger(&bucket, &mark, setting).await?,
+                Some(setting) => self.address_in_ledger(&store, &mark, setting).await?,
                 None => address.clone(),
             };
-            let bucket = bucket.guarded(&mark.name(&address), true);
-            return Ok(bucket.known_as(&mark.name(&known_at)));
+            let store = store.guarded(&mark.name(&address), true);
+            return Ok(store.known_as(&mark.name(&known_at)));
         }
-        if holds_ledger(&bucket, household).await? || !is_taken {
+        if holds_ledger(&store, household).await? || !is_taken {
             return Ok(unmarked);
         }
-        Err(if is_empty(&bucket) {
-            DiskError::Empty { bucket: address }.into()
+        Err(if is_empty(&store) {
+            DiskError::Empty { backup: address }.into()
         } else {
-            DiskError::Foreign { bucket: address }.into()
+            DiskError::Foreign { backup: address }.into()
         })
     }
 
     /// Whether the records expect a backup at the address of this folder, so that it must not become a new one.
-    async fn is_taken(&self, bucket: &Bucket, is_claimed: bool) -> Result<bool> {
-        let address = bucket.to_string();
+    async fn is_taken(&self, store: &BackupStore, is_claimed: bool) -> Result<bool> {
+        let address = store.to_string();
         let is_claimed = is_claimed || self.is_found(&address)?;
         // It is written before those records, and removed once there is a marker.
         let has_placeholder =
-            placeholder(bucket).is_some_and(|file| block_in_place(|| file.exists()));
+            placeholder(store).is_some_and(|file| block_in_place(|| file.exists()));
         Ok(is_claimed && !has_placeholder || self.is_used(&address).await?)
     }
 
@@ -308,12 +311,12 @@ impl KnownHousehold {
     }
 }
 
-/// Whether the bucket holds this household's ledger.
-pub(crate) async fn holds_ledger(bucket: &Bucket, household: HouseholdId) -> Result<bool> {
-    match read(bucket, &Part::FIRST, 0).await {
-        Ok(Some(segment)) => match check(bucket, 0, &segment, household, 0) {
-            Err(SegmentError::OtherHousehold { bucket, .. }) => {
-                Err(DiskError::OtherHousehold { bucket }.into())
+/// Whether the backup holds this household's ledger.
+pub(crate) async fn holds_ledger(store: &BackupStore, household: HouseholdId) -> Result<bool> {
+    match read(store, &Part::FIRST, 0).await {
+        Ok(Some(segment)) => match check(store, 0, &segment, household, 0) {
+            Err(SegmentError::OtherHousehold { store, .. }) => {
+                Err(DiskError::OtherHousehold { store }.into())
             }
             Ok(()) | Err(_) => Ok(true),
         },
@@ -325,13 +328,13 @@ pub(crate) async fn holds_ledger(bucket: &Bucket, household: HouseholdId) -> Res
 }
 
 /// The path of a folder's placeholder. `None` for a cloud.
-pub(crate) fn placeholder(bucket: &Bucket) -> Option<PathBuf> {
-    Some(bucket.folder()?.join(PLACEHOLDER))
+pub(crate) fn placeholder(store: &BackupStore) -> Option<PathBuf> {
+    Some(store.folder()?.join(PLACEHOLDER))
 }
 
 /// Whether its folder is empty, apart from a placeholder and entries of the file system.
-pub(crate) fn is_empty(bucket: &Bucket) -> bool {
-    bucket.folder().is_none_or(has_no_files)
+pub(crate) fn is_empty(store: &BackupStore) -> bool {
+    store.folder().is_none_or(has_no_files)
 }
 
 /// As [`is_empty`], for any folder.

@@ -3,12 +3,12 @@
 //! Originals, checkpoints and rehearsals are large, so they wait. Blocks, pending edits and votes go on: they are
 //! small, and an edit that waited could be lost with the laptop.
 
-use kinfolio_backup_store::Bucket;
+use kinfolio_backup_store::BackupStore;
 use kinfolio_core::tasks::power::Work;
 
 /// The kind of work that moving large files to or from this backup is.
-pub(crate) fn transfer_to(bucket: &Bucket) -> Work {
-    if bucket.is_folder() {
+pub(crate) fn transfer_to(store: &BackupStore) -> Work {
+    if store.is_folder() {
         Work::Transfer
     } else {
         Work::InternetTransfer

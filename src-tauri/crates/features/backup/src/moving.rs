@@ -7,8 +7,8 @@ use std::io;
 use std::time::Duration;
 
 use futures_util::{StreamExt, TryStreamExt};
-use kinfolio_backup_branches::bucket_error;
-use kinfolio_backup_store::{Bucket, BucketError};
+use kinfolio_backup_branches::store_error;
+use kinfolio_backup_store::{BackupStore, BackupStoreError};
 use kinfolio_catalog::{Cursor, FileHash, Height};
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::copies::safety::CopyHolders;
@@ -30,13 +30,13 @@ const LOOK_MAX: usize = 256;
 const REST_PER_LOOK: u32 = 20;
 const REST_MAX: Duration = Duration::from_secs(30);
 
-/// Originals that are neither here nor in the bucket, each with the number of other addresses that had it. Another
+/// Originals that are neither here nor in the backup, each with the number of other addresses that had it. Another
 /// PC may still store one under its own path, and the catalogue does not list that as a change.
 type Awaited = BTreeMap<FileHash, usize>;
 
 #[derive(Default)]
 pub(crate) struct Moving {
-    /// The opening of the bucket.
+    /// The opening of the backup.
     opening: Option<u64>,
     seen: Cursor,
     awaited: Awaited,
@@ -66,17 +66,17 @@ impl Worker<Backup> for Moving {
     const PAUSES: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(30));
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
-        // Other work reports what is wrong with the bucket.
-        let bucket = backup.link().open().await.and_then(Result::ok);
-        let Some(bucket) = bucket.filter(|bucket| bucket.is_marked() && backup.may_record()) else {
+        // Other work reports what is wrong with the backup.
+        let store = backup.connection().open().await.and_then(Result::ok);
+        let Some(store) = store.filter(|store| store.is_marked() && backup.may_record()) else {
             return Ok(Next::Change);
         };
-        if !backup.power().allows(transfer_to(&bucket)) {
+        if !backup.power().allows(transfer_to(&store)) {
             return Ok(Next::Change);
         }
-        if self.opening != Some(bucket.opening()) {
+        if self.opening != Some(store.opening()) {
             *self = Self {
-                opening: Some(bucket.opening()),
+                opening: Some(store.opening()),
                 ..Self::default()
             };
         }
@@ -84,7 +84,7 @@ impl Worker<Backup> for Moving {
         let count = self.stranded.0.len();
         self.copy(
             backup,
-            &bucket,
+            &store,
             self.stranded.0.first().copied().into_iter().collect(),
         )
         .await?;
@@ -96,39 +96,35 @@ impl Worker<Backup> for Moving {
             let (ids, upto) = backup
                 .read(move |view| Ok(view.changes(seen, LOOK_MAX)?))
                 .await?;
-            self.copy(backup, &bucket, ids).await?;
+            self.copy(backup, &store, ids).await?;
             if std::mem::replace(&mut self.seen, upto) == upto {
                 break;
             }
         }
-        for ids in self
-            .changed_records(backup, &bucket)
-            .await?
-            .chunks(LOOK_MAX)
-        {
-            self.copy(backup, &bucket, ids.to_vec()).await?;
+        for ids in self.changed_records(backup, &store).await?.chunks(LOOK_MAX) {
+            self.copy(backup, &store, ids.to_vec()).await?;
         }
         let (count @ 1.., Some(earlier)) = (self.stranded.0.len(), self.stranded.1.first()) else {
-            backup.link().clear_problem(Work::Moving);
+            backup.connection().clear_problem(Work::Moving);
             return Ok(Next::Change);
         };
         let trouble = messages::ONLY_IN_EARLIER
             .with("earlier", earlier)
             .with("count", count)
-            .with("bucket", bucket.local_name());
-        backup.link().report_problem(Work::Moving, trouble);
+            .with("bucket", store.local_name());
+        backup.connection().report_problem(Work::Moving, trouble);
         Ok(Next::Retry)
     }
 }
 
 impl Moving {
     /// The awaited originals whose records have changed.
-    async fn changed_records(&self, backup: &Backup, bucket: &Bucket) -> Result<Vec<FileHash>> {
+    async fn changed_records(&self, backup: &Backup, store: &BackupStore) -> Result<Vec<FileHash>> {
         if self.awaited.is_empty() {
             return Ok(Vec::new());
         }
         let awaited = self.awaited.clone();
-        let name = bucket.to_string();
+        let name = store.to_string();
         let look = backup.read(move |view| {
             let began = Instant::now();
             let mut changed = Vec::new();
@@ -147,20 +143,25 @@ impl Moving {
         Ok(changed)
     }
 
-    async fn copy(&mut self, backup: &Backup, bucket: &Bucket, ids: Vec<FileHash>) -> Result<()> {
+    async fn copy(
+        &mut self,
+        backup: &Backup,
+        store: &BackupStore,
+        ids: Vec<FileHash>,
+    ) -> Result<()> {
         let mut stored = Vec::new();
         let mut stranded = Vec::new();
-        let (candidates, awaited) = absent(backup, bucket.to_string(), ids.clone()).await?;
+        let (candidates, awaited) = absent(backup, store.to_string(), ids.clone()).await?;
         for one in candidates {
-            let _permit = backup.power().wait_for(transfer_to(bucket)).await;
+            let _permit = backup.power().wait_for(transfer_to(store)).await;
             let object = original_id(one.id, one.generation);
-            let mut is_there = (bucket.is_folder() || !one.is_on_a_device)
-                && bucket.verify_original(object, one.size).await.is_ok();
+            let mut is_there = (store.is_folder() || !one.is_on_a_device)
+                && store.verify_original(object, one.size).await.is_ok();
             if !is_there
-                && let Some(bytes) = fetch_elsewhere(backup, bucket, one.id, one.size, 0).await?
+                && let Some(bytes) = fetch_elsewhere(backup, store, one.id, one.size, 0).await?
             {
-                match bucket.put_original(object, one.size, bytes).await {
-                    Err(error) if error.is_about_all() => return Err(bucket_error(error)),
+                match store.put_original(object, one.size, bytes).await {
+                    Err(error) if error.is_about_all() => return Err(store_error(error)),
                     put => is_there = put.is_ok(),
                 }
             }
@@ -171,7 +172,7 @@ impl Moving {
                 self.stranded.1.extend(one.addresses);
             }
         }
-        storing::record_stored(backup, bucket, stored).await?;
+        storing::record_stored(backup, store, stored).await?;
         for id in &ids {
             self.stranded.0.remove(id);
             self.awaited.remove(id);
@@ -182,7 +183,7 @@ impl Moving {
     }
 }
 
-/// Of the originals that are neither here nor in the bucket, those that a backup may have, and all of them.
+/// Of the originals that are neither here nor in the backup, those that a backup may have, and all of them.
 async fn absent(
     backup: &Backup,
     name: String,
@@ -229,11 +230,11 @@ fn other_addresses(stored: Vec<(String, i64)>, name: &str) -> Vec<String> {
         .collect()
 }
 
-/// Reads an original that `bucket` does not have under its name. A device that imported it again without knowing of a
+/// Reads an original that `store` does not have under its name. A device that imported it again without knowing of a
 /// purge has stored it as an earlier generation. Or it is in an earlier backup.
 pub(crate) async fn fetch_elsewhere(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     id: FileHash,
     size: u64,
     offset: u64,
@@ -241,7 +242,7 @@ pub(crate) async fn fetch_elsewhere(
     let look = backup.read(move |view| {
         // A pending edit of another device must not make this one contact a new server.
         let mut stored = view.stored(&id)?;
-        let agreed = view.snapshot().settings()?.bucket;
+        let agreed = view.snapshot().settings()?.backup;
         let decided = view.snapshot().stored(&id)?;
         stored.retain(|(name, _)| {
             name.starts_with("file:")
@@ -257,18 +258,21 @@ pub(crate) async fn fetch_elsewhere(
     let (generation, earlier, stored) = look.await?;
     let mut places: Vec<_> = earlier
         .into_iter()
-        .map(|earlier| (bucket.clone(), earlier))
+        .map(|earlier| (store.clone(), earlier))
         .collect();
-    for address in other_addresses(stored, &bucket.to_string()) {
-        let opened =
-            origin::open_existing(backup.layout().root(), &address, backup.link().keys.seal())
-                .await;
+    for address in other_addresses(stored, &store.to_string()) {
+        let opened = origin::open_existing(
+            backup.layout().root(),
+            &address,
+            backup.connection().keys.seal(),
+        )
+        .await;
         places.extend(opened.ok().map(|other| (other, generation)));
     }
-    for (bucket, generation) in places {
-        match open_at(&bucket, original_id(id, generation), size, offset).await {
+    for (store, generation) in places {
+        match open_at(&store, original_id(id, generation), size, offset).await {
             Ok(bytes) => return Ok(Some(bytes.map_err(io::Error::other).boxed())),
-            Err(BucketError::Missing { .. }) => {}
+            Err(BackupStoreError::Missing { .. }) => {}
             Err(error) => {
                 tracing::debug!(%id, %error, "an earlier copy of an original cannot be read");
             }

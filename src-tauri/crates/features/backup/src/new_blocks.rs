@@ -1,4 +1,4 @@
-//! Downloads blocks from the bucket when this device cannot reach a quorum. Other devices stored
+//! Downloads blocks from the backup when this device cannot reach a quorum. Other devices stored
 //! them there before they went offline. Each block is checked like one from another device.
 //!
 //! This only reads. It also runs before the shown checkpoint is verified, because the verification
@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use kinfolio_backup_branches::segments::{SegmentError, check, has, read};
 use kinfolio_backup_branches::{Part, entries, newest};
-use kinfolio_backup_store::Bucket;
+use kinfolio_backup_store::BackupStore;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
@@ -20,29 +20,29 @@ use crate::segment_position::{last_segment, noted, own_parts};
 use crate::work::Work;
 use crate::{Backup, pace};
 
-/// How long other devices have to become reachable before the bucket is asked.
+/// How long other devices have to become reachable before the backup is asked.
 const OTHERS_FIRST: Duration = Duration::from_secs(2);
 
 /// Blocks submitted together. The ledger's thread has other work to do in between.
 const BLOCKS_AT_ONCE: usize = 256;
 
-/// The place of the next block, and its bucket.
-struct Place {
+/// The place of the next block, and its backup.
+struct NextBlock {
     of: String,
     part: Part,
     number: u64,
 }
 
-/// Downloads new blocks from the bucket while this device has no quorum.
+/// Downloads new blocks from the backup while this device has no quorum.
 #[derive(Default)]
 pub(crate) struct NewBlocks {
-    place: Option<Place>,
+    place: Option<NextBlock>,
 }
 
 impl Worker<Backup> for NewBlocks {
     const WORK: power::Work = power::Work::Essential;
     const ERRORS: Errors<Backup> =
-        Errors::Shown(|backup, error| backup.link().report(Work::NewBlocks, error));
+        Errors::Shown(|backup, error| backup.connection().report(Work::NewBlocks, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household, Trigger::BackupDisk];
     const DELAY: Duration = OTHERS_FIRST;
     const NEEDS_PROOF: bool = false;
@@ -54,7 +54,7 @@ impl Worker<Backup> for NewBlocks {
         if !is_alone(backup.node()) {
             return Ok(Next::Change);
         }
-        let Some(bucket) = backup.link().open().await.transpose()? else {
+        let Some(store) = backup.connection().open().await.transpose()? else {
             return Ok(Next::Change);
         };
         let is_new = look(backup, &mut place).await?;
@@ -63,7 +63,7 @@ impl Worker<Backup> for NewBlocks {
             pace::note_news(backup);
             return Ok(Next::Now);
         }
-        Ok(match pace::pause(backup, &bucket, &pace::BLOCKS) {
+        Ok(match pace::pause(backup, &store, &pace::BLOCKS) {
             pause if pause > Self::PAUSES.1 => Next::Within(pause),
             _ => Next::Retry,
         })
@@ -76,8 +76,8 @@ pub async fn fetch(backup: &Backup) -> Result<bool> {
 }
 
 /// Whether no reachable group of devices is sure to know everything that was decided, while this
-/// device still follows the household. If the bucket votes, this device and the bucket can be a
-/// quorum, but only the bucket knows what others have decided.
+/// device still follows the household. If the backup votes, this device and the backup can be a
+/// quorum, but only the backup knows what others have decided.
 fn is_alone(node: &Node) -> bool {
     let status = node.status();
     let follows = matches!(status.standing, VotingStatus::Good | VotingStatus::Healing);
@@ -91,13 +91,13 @@ fn is_alone(node: &Node) -> bool {
 }
 
 /// Takes over all blocks that follow the tip. Returns whether there were any.
-async fn look(backup: &Backup, place: &mut Option<Place>) -> Result<bool> {
-    let Some(bucket) = backup.link().open().await.transpose()? else {
+async fn look(backup: &Backup, place: &mut Option<NextBlock>) -> Result<bool> {
+    let Some(store) = backup.connection().open().await.transpose()? else {
         return Ok(false);
     };
-    let name = bucket.to_string();
+    let name = store.to_string();
     let began = backup.node().tip().height;
-    for part in way(backup, &bucket).await? {
+    for part in way(backup, &store).await? {
         let next = backup.node().tip().height + 1;
         if part.to.is_some_and(|to| next > to) || next < part.from {
             continue;
@@ -107,13 +107,13 @@ async fn look(backup: &Backup, place: &mut Option<Place>) -> Result<bool> {
             .filter(|one| one.of == name && one.part == part);
         let mut number = match before {
             Some(before) => before.number,
-            None => find(backup, &bucket, &part).await?,
+            None => find(backup, &store, &part).await?,
         };
-        while is_alone(backup.node()) && has(&bucket, &part, number).await? {
-            let Some(segment) = read(&bucket, &part, number).await? else {
+        while is_alone(backup.node()) && has(&store, &part, number).await? {
+            let Some(segment) = read(&store, &part, number).await? else {
                 break;
             };
-            take(backup, &bucket, &part, number, &segment).await?;
+            take(backup, &store, &part, number, &segment).await?;
             let tip = backup.node().tip().height;
             if part.to.is_some_and(|to| tip >= to) {
                 break;
@@ -121,21 +121,21 @@ async fn look(backup: &Backup, place: &mut Option<Place>) -> Result<bool> {
             number += 1;
         }
         let of = name.clone();
-        *place = Some(Place { of, part, number });
+        *place = Some(NextBlock { of, part, number });
     }
     Ok(backup.node().tip().height > began)
 }
 
 /// The path from the local tip: along the current branch, or along one that a surviving device
 /// started above the tip. For any other branch, the user has to decide whether to follow it.
-async fn way(backup: &Backup, bucket: &Bucket) -> Result<Vec<Part>> {
-    let own = own_parts(backup, bucket);
-    let entries = entries(bucket).await?.all;
+async fn way(backup: &Backup, store: &BackupStore) -> Result<Vec<Part>> {
+    let own = own_parts(backup, store);
+    let entries = entries(store).await?.all;
     if entries.is_empty() {
         return Ok(own);
     }
     let status = backup.node().status();
-    let newest = newest(bucket, &entries, Some(status.household_id)).await?;
+    let newest = newest(store, &entries, Some(status.household_id)).await?;
     let goes_on = newest.parts.len() >= own.len();
     let shared = newest.parts.iter().zip(&own);
     let shared = shared.filter(|(one, other)| one.line == other.line && one.from == other.from);
@@ -152,14 +152,14 @@ async fn way(backup: &Backup, bucket: &Bucket) -> Result<Vec<Part>> {
 /// Takes over the blocks of a segment that are not here yet.
 async fn take(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     part: &Part,
     number: u64,
     segment: &Excerpt,
 ) -> Result<()> {
     let household = backup.node().status().household_id;
     let next = backup.node().tip().height + 1;
-    check(bucket, number, segment, household, next)?;
+    check(store, number, segment, household, next)?;
     let new = segment
         .blocks()
         .iter()
@@ -167,17 +167,17 @@ async fn take(
     let new: Vec<_> = new.cloned().collect();
     for blocks in new.chunks(BLOCKS_AT_ONCE) {
         let learned = backup.node().add_external_blocks(blocks.to_vec()).await;
-        learned.map_err(|error| refused(backup, bucket, number, error))?;
+        learned.map_err(|error| refused(backup, store, number, error))?;
     }
     Ok(())
 }
 
 /// Why the blocks of a segment were rejected.
-fn refused(backup: &Backup, bucket: &Bucket, number: u64, error: SubmitError) -> LibraryError {
+fn refused(backup: &Backup, store: &BackupStore, number: u64, error: SubmitError) -> LibraryError {
     match &error {
         SubmitError::Ledger(why) if matches!(**why, NodeError::Unfit { .. }) => {
             LibraryError::from(SegmentError::Unfit {
-                bucket: bucket.local_name(),
+                backup: store.local_name(),
                 number,
                 reason: why.to_string(),
             })
@@ -188,20 +188,20 @@ fn refused(backup: &Backup, bucket: &Bucket, number: u64, error: SubmitError) ->
 
 /// The number of the segment to start at when searching for the block after the tip. Earlier
 /// segments are not read again.
-async fn find(backup: &Backup, bucket: &Bucket, part: &Part) -> Result<u64> {
+async fn find(backup: &Backup, store: &BackupStore, part: &Part) -> Result<u64> {
     let next = backup.node().tip().height + 1;
     let begins_below = async |number| {
-        let first = read(bucket, part, number).await?;
+        let first = read(store, part, number).await?;
         let first = first.and_then(|one| one.blocks().first().map(|first| first.height()));
         Ok::<_, LibraryError>(first.is_some_and(|first| first <= next))
     };
-    if let Some(noted) = noted(backup, bucket, part)
-        && has(bucket, part, noted.last).await?
+    if let Some(noted) = noted(backup, store, part)
+        && has(store, part, noted.last).await?
         && begins_below(noted.last).await?
     {
         return Ok(noted.last);
     }
-    let Some(mut above) = last_segment(bucket, part, None).await? else {
+    let Some(mut above) = last_segment(store, part, None).await? else {
         return Ok(0);
     };
     let mut below = 0;

@@ -1,13 +1,13 @@
-//! The bucket that this device was restored from. Originals are also downloaded from there,
-//! whichever bucket the household uses: it may be a second copy, or this device may not have the
-//! credentials for the household's bucket.
+//! The backup that this device was restored from. Originals are also downloaded from there,
+//! whichever backup the household uses: it may be a second copy, or this device may not have the
+//! credentials for the household's backup.
 
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use kinfolio_backup_branches::bucket_error;
-use kinfolio_backup_store::{Bucket, BucketError, Contents, Seal};
+use kinfolio_backup_branches::store_error;
+use kinfolio_backup_store::{BackupStore, BackupStoreError, Contents, Seal};
 use kinfolio_core::backup_name::disk_of;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::files::StateFile;
@@ -24,11 +24,11 @@ use crate::marker::mark_of;
 const READ_ONLY: &str = "read-only";
 const ASK_FOR_FOLDERS: &str = "ask-for-folders";
 
-/// The saved data about that bucket.
+/// The saved data about that backup.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Noted {
     /// Its address.
-    pub(crate) bucket: String,
+    pub(crate) backup: String,
     /// How many epochs it listed.
     pub(crate) told: u64,
     /// The last block that it held. The largest number if the restore founded a new household.
@@ -47,10 +47,10 @@ impl Noted {
             RestoreMode::CopyAll => "",
             RestoreMode::AskForFolders => ASK_FOR_FOLDERS,
         };
-        let bucket = &self.bucket;
+        let store = &self.backup;
         let told = self.told;
         let height = self.height;
-        let text = format!("{bucket}\n{told}\n{height}\n{name}\n{mode}\n");
+        let text = format!("{store}\n{told}\n{height}\n{name}\n{mode}\n");
         StateFile::text(layout.restored_from()).write(&text)
     }
 
@@ -63,7 +63,7 @@ impl Noted {
         let mut lines = text.lines();
         let mut noted = || {
             Some(Self {
-                bucket: lines.next()?.to_owned(),
+                backup: lines.next()?.to_owned(),
                 told: lines.next()?.parse().ok()?,
                 height: lines.next()?.parse().ok()?,
                 name: lines
@@ -82,27 +82,27 @@ impl Noted {
         noted.map(Some).ok_or_else(bad)
     }
 
-    /// Opens that bucket for the library in `root`. Its disk may have another drive letter by now.
+    /// Opens that backup for the library in `root`. Its disk may have another drive letter by now.
     pub(crate) async fn open(
         &self,
         root: &Path,
         household: HouseholdId,
         seal: impl Fn() -> Result<Arc<Seal>>,
-    ) -> Result<Bucket> {
-        let error = match open_existing(root, &self.bucket, seal()).await {
-            Ok(bucket) => return Ok(bucket),
+    ) -> Result<BackupStore> {
+        let error = match open_existing(root, &self.backup, seal()).await {
+            Ok(store) => return Ok(store),
             Err(error) => error,
         };
-        let Some(folder) = folder_of(&self.bucket) else {
+        let Some(folder) = folder_of(&self.backup) else {
             return Err(error);
         };
         for other in same_folder_elsewhere(folder).await {
-            if let Ok(bucket) = open_existing(root, &other.to_string_lossy(), seal()).await
-                && let Ok(Some(mark)) = mark_of(&bucket).await
+            if let Ok(store) = open_existing(root, &other.to_string_lossy(), seal()).await
+                && let Ok(Some(mark)) = mark_of(&store).await
                 && mark.is_of(household)
-                && self.is_disk(&mark.name(&self.bucket))
+                && self.is_disk(&mark.name(&self.backup))
             {
-                return Ok(bucket);
+                return Ok(store);
             }
         }
         Err(error)
@@ -121,38 +121,38 @@ pub(crate) async fn open_existing(
     root: &Path,
     address: &str,
     seal: Result<Arc<Seal>>,
-) -> Result<Bucket> {
-    let bucket = connect(root, address)?;
-    let contents = bucket.contents().await.map_err(bucket_error)?;
+) -> Result<BackupStore> {
+    let store = connect(root, address)?;
+    let contents = store.contents().await.map_err(store_error)?;
     match contents {
-        Contents::Encrypted => Ok(bucket.with_keys(seal?, true)),
-        Contents::Plain => Ok(bucket),
+        Contents::Encrypted => Ok(store.with_keys(seal?, true)),
+        Contents::Plain => Ok(store),
         // For example a folder with another disk mounted. Nothing would be found there.
-        Contents::Nothing => Err(bucket_error(BucketError::Missing {
-            bucket: bucket.to_string(),
+        Contents::Nothing => Err(store_error(BackupStoreError::Missing {
+            backup: store.to_string(),
             object: "the household's ledger".to_owned(),
         })),
     }
 }
 
-/// The household's name for a bucket, if it has a marker.
-pub(crate) async fn name(bucket: &Bucket) -> Result<Option<String>> {
-    if bucket.is_folder() {
-        let mark = mark_of(bucket).await?;
-        Ok(mark.map(|mark| mark.name(&bucket.to_string())))
+/// The household's name for a backup, if it has a marker.
+pub(crate) async fn name(store: &BackupStore) -> Result<Option<String>> {
+    if store.is_folder() {
+        let mark = mark_of(store).await?;
+        Ok(mark.map(|mark| mark.name(&store.to_string())))
     } else {
         Ok(None)
     }
 }
 
-/// The bucket that a library was restored from, opened when it is first needed.
-pub(crate) struct SourceBucket {
+/// The backup that a library was restored from, opened when it is first needed.
+pub(crate) struct RestoreSource {
     root: PathBuf,
     noted: Option<Noted>,
-    opened: OnceCell<Bucket>,
+    opened: OnceCell<BackupStore>,
 }
 
-impl SourceBucket {
+impl RestoreSource {
     /// The origin of the library in `root`.
     ///
     /// # Errors
@@ -167,7 +167,7 @@ impl SourceBucket {
 
     /// Its address. `None` if the library was not restored.
     pub(crate) fn address(&self) -> Option<&str> {
-        self.noted.as_ref().map(|noted| noted.bucket.as_str())
+        self.noted.as_ref().map(|noted| noted.backup.as_str())
     }
 
     /// Whether the library was restored only to look at it.
@@ -183,10 +183,10 @@ impl SourceBucket {
     /// The household's name for it.
     pub(crate) fn name(&self) -> Option<&str> {
         let noted = self.noted.as_ref()?;
-        Some(noted.name.as_deref().unwrap_or(&noted.bucket))
+        Some(noted.name.as_deref().unwrap_or(&noted.backup))
     }
 
-    /// The bucket itself.
+    /// The backup itself.
     ///
     /// # Errors
     /// It cannot be used.
@@ -194,7 +194,7 @@ impl SourceBucket {
         &self,
         household: HouseholdId,
         keys: &Keys,
-    ) -> Option<Result<&Bucket>> {
+    ) -> Option<Result<&BackupStore>> {
         let noted = self.noted.as_ref()?;
         let open = || noted.open(&self.root, household, || keys.seal());
         Some(self.opened.get_or_try_init(open).await)

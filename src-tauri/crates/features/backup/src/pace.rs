@@ -14,8 +14,8 @@
 
 use std::time::Duration;
 
-use kinfolio_backup_store::Bucket;
-use kinfolio_core::services::BackupPlace;
+use kinfolio_backup_store::BackupStore;
+use kinfolio_core::services::KnownBackup;
 use tokio::time::Instant;
 
 use crate::Backup;
@@ -71,7 +71,7 @@ pub(crate) struct Pace {
     /// The requests beyond the budget, as of `counted_at`.
     excess: f64,
     counted_at: Instant,
-    /// The opening of the bucket, and how many of its requests are counted.
+    /// The opening of the backup, and how many of its requests are counted.
     counted: (u64, u64),
 }
 
@@ -107,21 +107,21 @@ impl Pace {
 }
 
 /// The longest pause until the next look of this kind.
-pub(crate) fn pause(backup: &Backup, bucket: &Bucket, look: &Look) -> Duration {
-    if bucket.is_folder() {
+pub(crate) fn pause(backup: &Backup, store: &BackupStore, look: &Look) -> Duration {
+    if store.is_folder() {
         Duration::from_secs(look.folder)
     } else {
         backup
             .state
             .pace
             .lock()
-            .pause(look, bucket.opening(), bucket.requests())
+            .pause(look, store.opening(), store.requests())
     }
 }
 
 /// The pause between two looks for other branches of the ledger.
-pub(crate) fn look_pause(backup: &Backup, bucket: &Bucket) -> Duration {
-    pause(backup, bucket, &BRANCHES)
+pub(crate) fn look_pause(backup: &Backup, store: &BackupStore) -> Duration {
+    pause(backup, store, &BRANCHES)
 }
 
 /// Notes that changes of another device have arrived. More may follow.
@@ -138,12 +138,17 @@ pub fn note_use(backup: &Backup) {
     }
     pace.woken = Instant::now();
     drop(pace);
-    let link = backup.link();
-    let is_cloud = link
+    let connection = backup.connection();
+    let is_cloud = connection
         .address()
         .is_some_and(|address| !address.starts_with("file:"));
-    if is_cloud && (was_idle || link.status().is_some_and(|status| status.trouble.is_some())) {
-        link.end_pauses();
+    if is_cloud
+        && (was_idle
+            || connection
+                .status()
+                .is_some_and(|status| status.trouble.is_some()))
+    {
+        connection.end_pauses();
     }
 }
 

@@ -1,8 +1,8 @@
-//! The previews of pending photos in the bucket. No device may be there to ask for them, and a device that does not
+//! The previews of pending photos in the backup. No device may be there to ask for them, and a device that does not
 //! keep the originals cannot make them. The object has the length of the small one, the small one and the large one.
 
-use kinfolio_backup_branches::bucket_error;
-use kinfolio_backup_store::{Bucket, OriginalId};
+use kinfolio_backup_branches::store_error;
+use kinfolio_backup_store::{BackupStore, OriginalId};
 use kinfolio_catalog::FileHash;
 use kinfolio_core::error::{Result, preview_error};
 use kinfolio_stores::PreviewSize;
@@ -13,7 +13,7 @@ use crate::original_check::object;
 /// Stores the previews of a photo, if it is pending.
 pub(crate) async fn store(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     id: FileHash,
     object: OriginalId,
 ) -> Result<()> {
@@ -37,10 +37,10 @@ pub(crate) async fn store(
         return Ok(());
     };
     let both = [&(small.len() as u32).to_le_bytes()[..], &small, &large].concat();
-    bucket
+    store
         .put_previews(object, both.into())
         .await
-        .map_err(bucket_error)
+        .map_err(store_error)
 }
 
 /// Gets the previews of a pending photo. Returns whether they are here now.
@@ -51,11 +51,11 @@ pub(crate) async fn fetch(backup: &Backup, id: FileHash) -> Result<bool> {
     {
         return Ok(false);
     }
-    // Other work reports what is wrong with the bucket.
-    let Some(Ok(bucket)) = backup.link().open().await else {
+    // Other work reports what is wrong with the backup.
+    let Some(Ok(store)) = backup.connection().open().await else {
         return Ok(false);
     };
-    let Ok(both) = bucket.previews(object(backup, id).await?).await else {
+    let Ok(both) = store.previews(object(backup, id).await?).await else {
         return Ok(false);
     };
     let here = backup.clone();

@@ -1,22 +1,22 @@
-//! Deletes purged originals from the bucket, each batch once per household.
+//! Deletes purged originals from the backup, each batch once per household.
 //!
 //! The catalogue lists what to delete: copies that were stored before a purge, and copies from
 //! uploads that ended too late. A device claims a batch through the ledger, deletes it, and records
 //! that it is gone. If a photo is imported again in the meantime, its new copy has another name in
-//! the bucket, so a late deletion cannot affect it. The deletion waits for uploads that began
+//! the backup, so a late deletion cannot affect it. The deletion waits for uploads that began
 //! before the purge. The ledger orders the claims, so a device that claims an upload after the
 //! purge finds that there is nothing to upload.
 
 use std::time::Duration;
 
 use futures_util::{StreamExt, stream};
-use kinfolio_backup_branches::{as_bucket_error, bucket_error};
-use kinfolio_backup_store::{Bucket, BucketError};
+use kinfolio_backup_branches::{as_store_error, store_error};
+use kinfolio_backup_store::{BackupStore, BackupStoreError};
 use kinfolio_catalog::{FileHash, Height, Leftovers, LibraryEdit};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::household::standing;
 use kinfolio_core::pending;
-use kinfolio_core::services::BackupPlace;
+use kinfolio_core::services::KnownBackup;
 use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::purge_conflict::{self, Fate, add_again, fate};
@@ -37,7 +37,7 @@ const AT_ONCE: usize = 8;
 /// Pause while another device has the task, or while it is not decided which one has it.
 const LATER: Duration = Duration::from_secs(10);
 
-/// Deletes purged originals from the bucket.
+/// Deletes purged originals from the backup.
 #[derive(Default)]
 pub(crate) struct Purging {
     /// The task that was claimed last. Further attempts at it add no blocks.
@@ -48,8 +48,8 @@ pub(crate) struct Purging {
 
 impl Purging {
     /// Waits for other devices. Each attempt costs a cloud some requests, so the pauses grow there.
-    fn later(&mut self, backup: &Backup, bucket: &Bucket) -> Duration {
-        let longest = pace::pause(backup, bucket, &pace::WAITING_PURGE);
+    fn later(&mut self, backup: &Backup, store: &BackupStore) -> Duration {
+        let longest = pace::pause(backup, store, &pace::WAITING_PURGE);
         self.pause = (self.pause * 2).max(LATER).min(longest);
         self.pause
     }
@@ -58,11 +58,11 @@ impl Purging {
 impl Worker<Backup> for Purging {
     const WORK: power::Work = power::Work::Essential;
     const ERRORS: Errors<Backup> =
-        Errors::Shown(|backup, error| backup.link().report(Work::Purge, error));
+        Errors::Shown(|backup, error| backup.connection().report(Work::Purge, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
-        let Some(address) = backup.link().name() else {
+        let Some(address) = backup.connection().name() else {
             return Ok(Next::Change);
         };
         let Some((lot, _)) = first(backup, &address).await? else {
@@ -74,22 +74,22 @@ impl Worker<Backup> for Purging {
         }
         let mut others = purge_conflict::others(backup);
 
-        let Some(bucket) = backup.link().open().await.transpose()? else {
+        let Some(store) = backup.connection().open().await.transpose()? else {
             return Ok(Next::Change);
         };
-        if bucket.to_string() != address {
+        if store.to_string() != address {
             // Another disk is connected by now.
             return Ok(Next::Within(LATER));
         }
         // Do not claim work that cannot be done.
-        bucket.reach().await.map_err(bucket_error)?;
+        store.reach().await.map_err(store_error)?;
         // Another device may have imported one of the files again, or taken it out of the trash.
-        if !bundles::fetch_all(backup, &bucket).await? || !pending::has_heard_all(backup).await? {
-            return Ok(Next::After(self.later(backup, &bucket)));
+        if !bundles::fetch_all(backup, &store).await? || !pending::has_heard_all(backup).await? {
+            return Ok(Next::After(self.later(backup, &store)));
         }
         // So may a device on another branch, and the backup may have its only copy.
-        if !joining::join_now(backup, &bucket).await? {
-            return Ok(Next::After(self.later(backup, &bucket)));
+        if !joining::join_now(backup, &store).await? {
+            return Ok(Next::After(self.later(backup, &store)));
         }
         // A device may have left before it was asked.
         others.extend(purge_conflict::others(backup));
@@ -109,7 +109,7 @@ impl Worker<Backup> for Purging {
             // Any device may delete what remains after the task is done.
             Turn::Done => None,
             Turn::Undecided if is_repeated => None,
-            Turn::Theirs | Turn::Undecided => return Ok(Next::Within(self.later(backup, &bucket))),
+            Turn::Theirs | Turn::Undecided => return Ok(Next::Within(self.later(backup, &store))),
         };
         self.claimed = Some(task.clone());
         // Use the catalogue as of the claim: another device may have done the work before.
@@ -123,12 +123,12 @@ impl Worker<Backup> for Purging {
             _ => return Ok(Next::Now),
         };
         let count = lot.originals.len();
-        let deleting = delete(backup, &bucket, &address, (lot, seen), &others);
+        let deleting = delete(backup, &store, &address, (lot, seen), &others);
         let gone = while_held(backup, &task, token.filter(|_| !is_repeated), deleting).await?;
         if gone < count {
             // Some are still being uploaded. The claim itself changes the ledger. It must not trigger
             // the next attempt.
-            return Ok(Next::After(self.later(backup, &bucket)));
+            return Ok(Next::After(self.later(backup, &store)));
         }
         self.pause = Duration::ZERO;
         if let Some(token) = token {
@@ -167,14 +167,14 @@ async fn first(backup: &Backup, address: &str) -> Result<Option<(Leftovers, Heig
 /// Returns their number.
 async fn delete(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     address: &str,
     (lot, seen): (Leftovers, Height),
     others: &[MemberStatus],
 ) -> Result<usize> {
     let mut gone = Vec::with_capacity(lot.originals.len());
     let mut deletions = stream::iter(lot.originals.iter().copied())
-        .map(|one| async move { (one, delete_one(backup, bucket, address, one, others).await) })
+        .map(|one| async move { (one, delete_one(backup, store, address, one, others).await) })
         .buffer_unordered(AT_ONCE);
     let mut failed = None;
     while let Some((one, deleted)) = deletions.next().await {
@@ -197,18 +197,18 @@ async fn delete(
 }
 
 fn is_about_all(error: &LibraryError) -> bool {
-    as_bucket_error(error).is_none_or(BucketError::is_about_all)
+    as_store_error(error).is_none_or(BackupStoreError::is_about_all)
 }
 
 /// Deletes one original. Returns false if it is still being uploaded, or still needed.
 async fn delete_one(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     address: &str,
     (id, generation): (FileHash, Height),
     others: &[MemberStatus],
 ) -> Result<bool> {
-    if is_needed(backup, bucket, id, generation, others.to_vec()).await? {
+    if is_needed(backup, store, id, generation, others.to_vec()).await? {
         return Ok(false);
     }
     let at = address.to_owned();
@@ -220,22 +220,22 @@ async fn delete_one(
     {
         return Ok(false);
     }
-    let deleted: Result<(), BucketError> =
-        bucket.delete_original(original_id(id, generation)).await;
-    deleted.map_err(bucket_error)?;
+    let deleted: Result<(), BackupStoreError> =
+        store.delete_original(original_id(id, generation)).await;
+    deleted.map_err(store_error)?;
     Ok(true)
 }
 
-/// Whether this is the bucket's only copy of a photo that was imported again, or that somebody edited without knowing
+/// Whether this is the backup's only copy of a photo that was imported again, or that somebody edited without knowing
 /// of the purge. No device may have that one any more, so it is added again from here.
 async fn is_needed(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     id: FileHash,
     generation: Height,
     others: Vec<MemberStatus>,
 ) -> Result<bool> {
-    let name = bucket.to_string();
+    let name = store.to_string();
     let standings = standing::read(backup)?;
     let look = backup.read(move |view| {
         let is_back = !view.not_stored(&name, &[id])?.is_empty();
@@ -251,19 +251,21 @@ async fn is_needed(
     };
     // A device that has the file adds it by itself.
     if !backup.stores().originals.can_read(&id) {
-        match bucket
+        match store
             .verify_original(original_id(id, generation), photo.size)
             .await
         {
             Ok(()) => add_again(backup, photo).await?,
-            Err(BucketError::Missing { .. } | BucketError::Damaged { .. }) => return Ok(false),
-            Err(error) => return Err(bucket_error(error)),
+            Err(BackupStoreError::Missing { .. } | BackupStoreError::Damaged { .. }) => {
+                return Ok(false);
+            }
+            Err(error) => return Err(store_error(error)),
         }
     }
     Ok(true)
 }
 
-/// Records in the ledger what the bucket no longer holds.
+/// Records in the ledger what the backup no longer holds.
 async fn record(
     backup: &Backup,
     address: &str,
@@ -275,7 +277,7 @@ async fn record(
     let lots = of_one_life.flat_map(|lot| lot.chunks(PHOTOS_PER_PAYLOAD));
     for lot in lots {
         let edit = LibraryEdit::Deleted {
-            bucket: address.to_owned(),
+            backup: address.to_owned(),
             originals: lot.iter().map(|(id, _)| *id).collect(),
             generation: lot.first().map_or(0, |(_, generation)| *generation),
             seen,

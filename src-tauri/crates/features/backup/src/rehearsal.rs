@@ -6,8 +6,8 @@ mod repair;
 
 use std::time::Duration;
 
-use kinfolio_backup_branches::bucket_error;
-use kinfolio_backup_store::Bucket;
+use kinfolio_backup_branches::store_error;
+use kinfolio_backup_store::BackupStore;
 use kinfolio_catalog::Cursor;
 use kinfolio_core::error::{Code, FeatureError, LibraryError, Result};
 use kinfolio_core::tasks::power;
@@ -80,7 +80,7 @@ impl FeatureError for RehearsalError {
 
 /// Has the backup with this name rehearsed when it is next connected.
 pub(crate) fn request(backup: &Backup, name: &str) {
-    let knowledge = &backup.link().knowledge;
+    let knowledge = &backup.connection().knowledge;
     if let Err(error) = knowledge.change(name, |known| known.is_due = true) {
         tracing::warn!(%error, "cannot save that a backup must be tested");
     }
@@ -95,17 +95,21 @@ pub async fn run(backup: &Backup) -> Result<Rehearsed> {
     if restore::is_read_only(backup) {
         return Err(RestoreError::ReadOnly.into());
     }
-    let bucket = backup.link().open().await.ok_or(BackupError::NoBucket)??;
+    let store = backup
+        .connection()
+        .open()
+        .await
+        .ok_or(BackupError::NoBackup)??;
     if !backup.may_record() {
         return Err(RehearsalError::NoMember.into());
     }
-    let name = bucket.to_string();
+    let name = store.to_string();
     let _alone = backup.state.rehearsing.lock().await;
-    let knowledge = &backup.link().knowledge;
+    let knowledge = &backup.connection().knowledge;
     knowledge.change(&name, |known| known.rehearsed_to = None)?;
     let mut rehearsed = Rehearsed::default();
-    read_files(backup, &bucket, u64::MAX, &mut rehearsed).await?;
-    rehearsed.lost_originals = check_originals(backup, &bucket).await?;
+    read_files(backup, &store, u64::MAX, &mut rehearsed).await?;
+    rehearsed.lost_originals = check_originals(backup, &store).await?;
     let absent = count_absent(backup, name.clone()).await?;
     rehearsed.waiting_originals = absent.saturating_sub(rehearsed.lost_originals);
     if knowledge.leaves_out_history(&name) {
@@ -125,10 +129,10 @@ async fn count_absent(backup: &Backup, name: String) -> Result<u64> {
 }
 
 /// Ends a rehearsal. Returns the number of originals that were missing or damaged.
-async fn check_originals(backup: &Backup, bucket: &Bucket) -> Result<u64> {
-    let name = bucket.to_string();
-    let knowledge = &backup.link().knowledge;
-    let checked = checking::check_now(backup, bucket).await;
+async fn check_originals(backup: &Backup, store: &BackupStore) -> Result<u64> {
+    let name = store.to_string();
+    let knowledge = &backup.connection().knowledge;
+    let checked = checking::check_now(backup, store).await;
     if matches!(&checked, Err(LibraryError::Feature(error)) if error.is_charged()) {
         // A cloud would charge for reading the ledger again, so only the check of the originals is repeated.
         knowledge.change(&name, |known| known.is_due = false)?;
@@ -148,28 +152,28 @@ async fn check_originals(backup: &Backup, bucket: &Bucket) -> Result<u64> {
 /// has stopped after about `files_max` files.
 async fn read_files(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     files_max: u64,
     rehearsed: &mut Rehearsed,
 ) -> Result<bool> {
-    bucket.reach().await.map_err(bucket_error)?;
-    repair::entries(bucket, rehearsed).await?;
-    let is_whole = repair::segments(backup, bucket, files_max, rehearsed).await?;
+    store.reach().await.map_err(store_error)?;
+    repair::entries(store, rehearsed).await?;
+    let is_whole = repair::segments(backup, store, files_max, rehearsed).await?;
     if rehearsed.repaired > 0 {
         let files = rehearsed.repaired;
-        tracing::warn!(%bucket, files, "files of the ledger in the backup were missing or damaged, and were written again");
+        tracing::warn!(bucket = %store, files, "files of the ledger in the backup were missing or damaged, and were written again");
         ledger::forget(backup).await;
     }
     if !is_whole {
         return Ok(false);
     }
-    bundles::read_again(backup, bucket).await?;
-    bundles::flush(backup, bucket).await?;
+    bundles::read_again(backup, store).await?;
+    bundles::flush(backup, store).await?;
     for (name, text) in TEXTS {
-        bucket.keep_text(name, text).await.map_err(bucket_error)?;
+        store.keep_text(name, text).await.map_err(store_error)?;
     }
-    let knowledge = &backup.link().knowledge;
-    knowledge.change(&bucket.to_string(), |known| {
+    let knowledge = &backup.connection().knowledge;
+    knowledge.change(&store.to_string(), |known| {
         (known.is_read, known.rehearsed_to) = (true, None);
     })?;
     Ok(true)
@@ -183,38 +187,38 @@ impl Worker<Backup> for Rehearsing {
     const ASKS_POWER_ITSELF: bool = true;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> =
-        Errors::Shown(|backup, error| backup.link().report(Work::Rehearsal, error));
+        Errors::Shown(|backup, error| backup.connection().report(Work::Rehearsal, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::BackupDisk, Trigger::Household];
     const PAUSES: (Duration, Duration) = (Duration::from_secs(2), AFTER_LOSS);
 
     fn own_changes(backup: &Backup) -> Option<watch::Receiver<()>> {
-        Some(backup.link().knowledge.rehearsals.subscribe())
+        Some(backup.connection().knowledge.rehearsals.subscribe())
     }
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         // Other work reports why the backup cannot be opened.
-        let Some(Ok(bucket)) = backup.link().open().await else {
+        let Some(Ok(store)) = backup.connection().open().await else {
             return Ok(Next::Change);
         };
-        if !bucket.is_marked() || !backup.may_record() {
+        if !store.is_marked() || !backup.may_record() {
             return Ok(Next::Change);
         }
         let _alone = backup.state.rehearsing.lock().await;
-        let known = backup.link().knowledge.of(&bucket.to_string());
-        let is_allowed = backup.power().allows(transfer_to(&bucket));
+        let known = backup.connection().knowledge.of(&store.to_string());
+        let is_allowed = backup.power().allows(transfer_to(&store));
         if known.is_read && !(known.is_due && is_allowed) {
             return Ok(Next::Change);
         }
         // A repair must not wait.
-        let files_max = if bucket.is_folder() || !known.is_read {
+        let files_max = if store.is_folder() || !known.is_read {
             u64::MAX
         } else {
             CLOUD_FILES_A_DAY
         };
-        if !read_files(backup, &bucket, files_max, &mut Rehearsed::default()).await? {
+        if !read_files(backup, &store, files_max, &mut Rehearsed::default()).await? {
             return Ok(Next::After(DAY));
         }
-        if known.is_due && check_originals(backup, &bucket).await? > 0 {
+        if known.is_due && check_originals(backup, &store).await? > 0 {
             return Ok(Next::After(AFTER_LOSS));
         }
         Ok(Next::Change)

@@ -1,10 +1,10 @@
-//! Restores a whole library from only the household's bucket and its recovery key. It downloads the
+//! Restores a whole library from only the household's backup and its recovery key. It downloads the
 //! ledger and checks each block, and takes everything else that is there (`rest`). The catalogue comes
-//! from the latest checkpoint in the bucket, or else it is built from the ledger.
+//! from the latest checkpoint in the backup, or else it is built from the ledger.
 //!
 //! The folder becomes a library when both are complete. Until then the restore can be repeated. The
 //! originals are downloaded after the library is opened, as on every device that lacks some. The
-//! bucket that the library was restored from is one of their sources ([`SourceBucket`]). Originals that
+//! backup that the library was restored from is one of their sources ([`RestoreSource`]). Originals that
 //! somebody opens come first.
 
 mod backup_choice;
@@ -19,8 +19,8 @@ use std::path::Path;
 
 use kinfolio_backup_branches::joining::Own;
 use kinfolio_backup_branches::segments::intact;
-use kinfolio_backup_branches::{Entries, Part, bucket_error, newest as newest_branch, with_forks};
-use kinfolio_backup_store::{Bucket, Contents};
+use kinfolio_backup_branches::{Entries, Part, newest as newest_branch, store_error, with_forks};
+use kinfolio_backup_store::{BackupStore, Contents};
 use kinfolio_catalog::{Cursor, FileHash};
 use kinfolio_core::error::{Code, FeatureError, LibraryError, Result, node_error};
 use kinfolio_core::folder::device_settings::DeviceSettings;
@@ -58,11 +58,11 @@ pub struct Restored {
     /// Whether its catalogue comes from a checkpoint, which is verified after the library is
     /// opened.
     pub from_checkpoint: bool,
-    /// The time of the newest ledger entry in the bucket, in Unix milliseconds.
+    /// The time of the newest ledger entry in the backup, in Unix milliseconds.
     pub as_of_ms: Option<i64>,
-    /// Descriptions of the other branches of the household's history in the bucket.
+    /// Descriptions of the other branches of the household's history in the backup.
     pub others: Vec<String>,
-    /// What is missing in the bucket, and what waits for a person.
+    /// What is missing in the backup, and what waits for a person.
     pub left_out: Vec<Message>,
 }
 
@@ -80,11 +80,11 @@ pub struct Originals {
 /// Why the restore failed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum RestoreError {
-    /// The bucket holds no Kinfolio data.
-    #[error("there is no Kinfolio backup at {bucket}: check the address")]
+    /// The backup holds no Kinfolio data.
+    #[error("there is no Kinfolio backup at {backup}: check the address")]
     NoLedger {
-        /// The bucket.
-        bucket: String,
+        /// The backup.
+        backup: String,
     },
     /// A part of the ledger cannot be read yet.
     #[error(
@@ -132,7 +132,7 @@ pub fn save_recovery_key(key: &RecoveryKey, file: &Path) -> Result<()> {
     write_durably(file, format!("{}\n", key.to_text()).as_bytes())
 }
 
-/// Whether the library in `root` was restored from the bucket at `url` with this key, so that its
+/// Whether the library in `root` was restored from the backup at `url` with this key, so that its
 /// originals come from there.
 ///
 /// # Errors
@@ -143,13 +143,13 @@ pub fn is_made_from(root: &Path, url: &str, key: &RecoveryKey) -> Result<bool> {
         return Ok(false);
     }
     let noted = Noted::read(&layout)?;
-    let same = noted.is_some_and(|noted| noted.bucket == url);
+    let same = noted.is_some_and(|noted| noted.backup == url);
     Ok(same && recovery_key(root)?.to_text() == key.to_text())
 }
 
 /// Whether the library was restored only to look at the backup.
 pub fn is_read_only(backup: &Backup) -> bool {
-    backup.link().origin.is_read_only()
+    backup.connection().origin.is_read_only()
 }
 
 /// The device that a restore makes.
@@ -161,13 +161,13 @@ pub struct NewDevice<'a> {
     pub mode: RestoreMode,
 }
 
-/// Restores the library of the household with this recovery key from the bucket at `url`, as a new
+/// Restores the library of the household with this recovery key from the backup at `url`, as a new
 /// device. The folder `root` must be empty or new. Credentials that were `entered`
 /// are saved. If an earlier restore was interrupted, this starts again. Calls `progress`
 /// with the number of ledger blocks that are here.
 ///
 /// # Errors
-/// The folder is not empty; the bucket cannot be used, holds no household or another one.
+/// The folder is not empty; the backup cannot be used, holds no household or another one.
 pub async fn restore(
     root: &Path,
     url: &str,
@@ -178,9 +178,9 @@ pub async fn restore(
 ) -> Result<Restored> {
     check_name("a device", device.name)?;
     // Check the address before anything is created, because most mistakes are there.
-    let address = url.parse().map_err(bucket_error)?;
+    let address = url.parse().map_err(store_error)?;
     let entered = entered.or(credentials::saved(root, &address)?);
-    let bucket = open(connect_with(&address, entered.as_ref())?, key).await?;
+    let store = open(connect_with(&address, entered.as_ref())?, key).await?;
     let layout = Layout::new(root);
     let mark = layout.restoring();
     let _lock = if layout.is_half_restored() {
@@ -194,8 +194,8 @@ pub async fn restore(
         credentials::save(root, &address, entered)?;
     }
     let mut entries = Entries::default();
-    entries.read_on(&bucket, true).await?;
-    let newest = newest_branch(&bucket, &entries.all, None).await?;
+    entries.read_on(&store, true).await?;
+    let newest = newest_branch(&store, &entries.all, None).await?;
     let parts = with_forks(&newest.parts, &entries.forks, |fork, next| {
         next.is_some() && fork.next == next
     });
@@ -204,8 +204,8 @@ pub async fn restore(
     let taken = restoring.taken();
     let (coming, come) = watch::channel(None);
     let ((restoring, chain), made) = tokio::try_join!(
-        ledger::restore(root, (&bucket, &parts), restoring, coming, progress),
-        catalog::make(&layout, &bucket, &taken, come),
+        ledger::restore(root, (&store, &parts), restoring, coming, progress),
+        catalog::make(&layout, &store, &taken, come),
     )?;
     let last = restoring.next().saturating_sub(1);
     let last = taken.blocks(last, 1).map_err(LibraryError::Node)?;
@@ -215,12 +215,12 @@ pub async fn restore(
     drop(taken);
     let ledger = restoring.finish(device.name).map_err(failed)?;
     let told = entries.next;
-    let node = open_node(root, &bucket).await?;
+    let node = open_node(root, &store).await?;
     let source = salvage::Source {
         root,
         node: &node,
         catalog: &made.catalog,
-        bucket: &bucket,
+        backup: &store,
         own: Own {
             parts: &chain.parts,
             restored: Some(&parts),
@@ -230,14 +230,14 @@ pub async fn restore(
     node.close().await.map_err(failed)?;
     let rest = rest?;
     let noted = Noted {
-        bucket: bucket.to_string(),
+        backup: store.to_string(),
         told,
         height: if chain.parts.is_empty() {
             Height::MAX
         } else {
             ledger.tip.height.max(rest.end.saturating_sub(1))
         },
-        name: origin::name(&bucket).await?,
+        name: origin::name(&store).await?,
         mode: device.mode,
     };
     noted.write(&layout)?;
@@ -258,9 +258,9 @@ pub async fn restore(
 }
 
 /// Opens the new ledger, so that pending edits can be added. They are adopted with this device's first change.
-async fn open_node(root: &Path, bucket: &Bucket) -> Result<Node> {
+async fn open_node(root: &Path, store: &BackupStore) -> Result<Node> {
     // The household may know the folder by the path that it had on another PC.
-    if let Some(mut found) = FoundFolder::new("", bucket, root) {
+    if let Some(mut found) = FoundFolder::new("", store, root) {
         // The first opening finds that out.
         found.is_on_own_disk = true;
         LocalFile::read(root).change(|local| local.folder = Some(found))?;
@@ -332,23 +332,22 @@ pub async fn originals(backup: &Backup, progress: impl Fn(u64, u64)) -> Result<O
     }
 }
 
-/// The bucket with its key, if it holds anything and the key is right.
-async fn open(bucket: Bucket, key: &RecoveryKey) -> Result<Bucket> {
-    let contents = bucket.contents().await.map_err(bucket_error)?;
-    let bucket = bucket.with_keys(seal_of(key), contents == Contents::Encrypted);
-    bucket.reach_to_read().await.map_err(bucket_error)?;
+/// The backup with its key, if it holds anything and the key is right.
+async fn open(store: BackupStore, key: &RecoveryKey) -> Result<BackupStore> {
+    let contents = store.contents().await.map_err(store_error)?;
+    let store = store.with_keys(seal_of(key), contents == Contents::Encrypted);
+    store.reach_to_read().await.map_err(store_error)?;
     // Damage is reported later, where the data is needed.
-    let first = intact(&bucket, &Part::FIRST, 0, true).await;
-    let has_nothing =
-        matches!(first, Ok(None)) && !bucket.has_data().await.map_err(bucket_error)?;
+    let first = intact(&store, &Part::FIRST, 0, true).await;
+    let has_nothing = matches!(first, Ok(None)) && !store.has_data().await.map_err(store_error)?;
     if has_nothing {
-        let bucket = bucket.to_string();
-        return Err(LibraryError::from(RestoreError::NoLedger { bucket }));
+        let store = store.to_string();
+        return Err(LibraryError::from(RestoreError::NoLedger { store }));
     }
     let first = first.ok().flatten().unwrap_or_default().pop();
     let founding = first.and_then(|first| first.blocks().first().cloned());
     match founding.map(|block| Restoring::check_key(key, &block)) {
         Some(Err(error @ NodeError::OtherRecoveryKey { .. })) => Err(LibraryError::Node(error)),
-        Some(_) | None => Ok(bucket),
+        Some(_) | None => Ok(store),
     }
 }

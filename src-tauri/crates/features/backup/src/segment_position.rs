@@ -1,15 +1,15 @@
-//! This device's place in the bucket's segments: how it is found, and saved for the next time.
+//! This device's place in the backup's segments: how it is found, and saved for the next time.
 
 use std::fs;
 use std::time::UNIX_EPOCH;
 
 use kinfolio_backup_branches::segments::{SegmentError, has, intact, read};
 use kinfolio_backup_branches::{Fork, Part, parts, with_forks};
-use kinfolio_backup_store::Bucket;
+use kinfolio_backup_store::BackupStore;
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
-use kinfolio_core::services::BackupPlace;
+use kinfolio_core::services::KnownBackup;
 use kinfolio_node::{BlockHash, EpochId, Height};
 
 use crate::check_request::{self, of_disk};
@@ -17,9 +17,9 @@ use crate::numbered::Numbered;
 use crate::work::Work;
 use crate::{Backup, messages};
 
-/// This device's place in the bucket.
+/// This device's place in the backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Place {
+pub(crate) struct SegmentPosition {
     /// The index of the part in the chain.
     pub(crate) part: usize,
     /// The number of the next segment.
@@ -32,9 +32,9 @@ pub(crate) struct Place {
     pub(crate) is_second: bool,
 }
 
-/// The parts of this device's chain in this bucket.
-pub(crate) fn own_parts(backup: &Backup, bucket: &Bucket) -> Vec<Part> {
-    let forks = backup.link().knowledge.of(&bucket.to_string()).forks;
+/// The parts of this device's chain in this backup.
+pub(crate) fn own_parts(backup: &Backup, store: &BackupStore) -> Vec<Part> {
+    let forks = backup.connection().knowledge.of(&store.to_string()).forks;
     let is_own = |fork: &Fork, _| {
         let block = backup.node().block(fork.fork + 1).ok().flatten();
         block.is_some_and(|block| block.hash() == fork.block)
@@ -46,24 +46,24 @@ pub(crate) fn own_parts(backup: &Backup, bucket: &Bucket) -> Vec<Part> {
 /// first one.
 pub(crate) async fn find(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     parts: &[Part],
     index: usize,
-) -> Result<Place> {
+) -> Result<SegmentPosition> {
     let part = &parts[index];
-    let noted = noted(backup, bucket, part);
+    let noted = noted(backup, store, part);
     if let Some(noted) = &noted
-        && !has(bucket, part, noted.last).await?
+        && !has(store, part, noted.last).await?
     {
-        let again = restart(bucket, part, index, noted.last).await?;
-        lost(backup, bucket, part, again.number, noted.next);
+        let again = restart(store, part, index, noted.last).await?;
+        lost(backup, store, part, again.number, noted.next);
         return Ok(again);
     }
-    let mut last = last_segment(bucket, part, noted.map(|noted| noted.last)).await?;
+    let mut last = last_segment(store, part, noted.map(|noted| noted.last)).await?;
     let mut first = None;
     // A damaged one may lie behind the place where the own chain leaves this branch.
     while let Some(number) = last {
-        first = intact(bucket, part, number, false)
+        first = intact(store, part, number, false)
             .await?
             .unwrap_or_default()
             .pop();
@@ -73,7 +73,7 @@ pub(crate) async fn find(
         last = number.checked_sub(1);
     }
     let first = first.and_then(|last| last.blocks().first().map(|first| first.height()));
-    Ok(Place {
+    Ok(SegmentPosition {
         part: index,
         number: last.unwrap_or(0),
         next: first.unwrap_or(part.from),
@@ -84,14 +84,14 @@ pub(crate) async fn find(
 
 /// The number of the last segment of a branch.
 pub(crate) async fn last_segment(
-    bucket: &Bucket,
+    store: &BackupStore,
     part: &Part,
     noted: Option<u64>,
 ) -> Result<Option<u64>> {
-    Numbered::Segments(part).last(bucket, noted).await
+    Numbered::Segments(part).last(store, noted).await
 }
 
-/// The saved progress of a bucket.
+/// The saved progress of a backup.
 pub(crate) struct Noted {
     line: String,
     /// The last segment of the branch that existed.
@@ -100,20 +100,20 @@ pub(crate) struct Noted {
     next: Height,
 }
 
-/// The saved progress of this bucket on this branch.
-pub(crate) fn noted(backup: &Backup, bucket: &Bucket, part: &Part) -> Option<Noted> {
-    let of_bucket = read_note(backup, bucket);
-    of_bucket.filter(|noted| noted.line == part.name())
+/// The saved progress of this backup on this branch.
+pub(crate) fn noted(backup: &Backup, store: &BackupStore, part: &Part) -> Option<Noted> {
+    let of_backup = read_note(backup, store);
+    of_backup.filter(|noted| noted.line == part.name())
 }
 
-/// The saved epoch of this bucket.
-pub(crate) fn noted_line(backup: &Backup, bucket: &Bucket) -> Option<EpochId> {
-    read_note(backup, bucket)?.line.parse().ok()
+/// The saved epoch of this backup.
+pub(crate) fn noted_line(backup: &Backup, store: &BackupStore) -> Option<EpochId> {
+    read_note(backup, store)?.line.parse().ok()
 }
 
-fn read_note(backup: &Backup, bucket: &Bucket) -> Option<Noted> {
-    let name = bucket.to_string();
-    let text = StateFile::text(of_disk(&backup.layout().bucket_ledger(), &name)).read_cache()?;
+fn read_note(backup: &Backup, store: &BackupStore) -> Option<Noted> {
+    let name = store.to_string();
+    let text = StateFile::text(of_disk(&backup.layout().backup_ledger(), &name)).read_cache()?;
     let mut lines = text.lines();
     let address = lines.next()?;
     let line = lines.next()?.to_owned();
@@ -125,7 +125,7 @@ fn read_note(backup: &Backup, bucket: &Bucket) -> Option<Noted> {
 
 /// Whether there is saved progress for a backup at this address.
 pub(crate) fn is_noted(layout: &Layout, address: &str) -> bool {
-    let text = StateFile::text(layout.bucket_ledger())
+    let text = StateFile::text(layout.backup_ledger())
         .read_cache()
         .unwrap_or_default();
     text.lines().next() == Some(address)
@@ -133,36 +133,36 @@ pub(crate) fn is_noted(layout: &Layout, address: &str) -> bool {
 
 /// When the progress of the backup with this name was last saved, in Unix milliseconds.
 pub(crate) fn noted_ms(layout: &Layout, name: &str) -> Option<i64> {
-    let noted = fs::metadata(of_disk(&layout.bucket_ledger(), name)).ok()?;
+    let noted = fs::metadata(of_disk(&layout.backup_ledger(), name)).ok()?;
     let since = noted.modified().ok()?.duration_since(UNIX_EPOCH).ok()?;
     i64::try_from(since.as_millis()).ok()
 }
 
-/// Whether a bucket without a marker is the one that the progress under its name was saved for.
-pub(crate) async fn fits(backup: &Backup, bucket: &Bucket) -> Result<bool> {
-    let parts = own_parts(backup, bucket);
+/// Whether a backup without a marker is the one that the progress under its name was saved for.
+pub(crate) async fn fits(backup: &Backup, store: &BackupStore) -> Result<bool> {
+    let parts = own_parts(backup, store);
     let noted = parts
         .iter()
         .rev()
-        .find_map(|part| Some((part, noted(backup, bucket, part)?)));
+        .find_map(|part| Some((part, noted(backup, store, part)?)));
     match noted {
-        Some((part, noted)) => has(bucket, part, noted.last).await,
+        Some((part, noted)) => has(store, part, noted.last).await,
         None => Ok(false),
     }
 }
 
-/// Saves the bucket's progress. If the file is lost, the bucket is checked again.
-pub(crate) fn note(backup: &Backup, part: &Part, at: Place) {
-    let link = backup.link();
+/// Saves the backup's progress. If the file is lost, the backup is checked again.
+pub(crate) fn note(backup: &Backup, part: &Part, at: SegmentPosition) {
+    let connection = backup.connection();
     if let Some(last) = at.number.checked_sub(1) {
-        link.expect_segment(part, last);
+        connection.expect_segment(part, last);
     }
     let mut is_new = false;
-    link.note(|status| is_new = status.blocks.replace(at.next) != Some(at.next));
-    let Some(address) = link.name().filter(|_| is_new && at.number > 0) else {
+    connection.note(|status| is_new = status.blocks.replace(at.next) != Some(at.next));
+    let Some(address) = connection.name().filter(|_| is_new && at.number > 0) else {
         return;
     };
-    let path = of_disk(&backup.layout().bucket_ledger(), &address);
+    let path = of_disk(&backup.layout().backup_ledger(), &address);
     let text = format!("{address}\n{}\n{}\n{}\n", part.name(), at.number, at.next);
     StateFile::text(path).write_cache(&text);
 }
@@ -170,22 +170,22 @@ pub(crate) fn note(backup: &Backup, part: &Part, at: Place) {
 /// Where to continue after a missing segment: at the end of the segments before it. Everything from
 /// there on is written or compared again.
 pub(crate) async fn restart(
-    bucket: &Bucket,
+    store: &BackupStore,
     part: &Part,
     index: usize,
     missing: u64,
-) -> Result<Place> {
+) -> Result<SegmentPosition> {
     let segments = Numbered::Segments(part);
-    let last = if has(bucket, part, 0).await? {
-        Some(segments.last_between(bucket, 0, missing).await?)
+    let last = if has(store, part, 0).await? {
+        Some(segments.last_between(store, 0, missing).await?)
     } else {
         None
     };
     let end = match last {
-        Some(last) => read(bucket, part, last).await?.map(|last| last.end()),
+        Some(last) => read(store, part, last).await?.map(|last| last.end()),
         None => None,
     };
-    Ok(Place {
+    Ok(SegmentPosition {
         part: index,
         number: last.map_or(0, |last| last + 1),
         next: end.unwrap_or(part.from),
@@ -195,26 +195,30 @@ pub(crate) async fn restart(
 }
 
 /// Reports that segments are gone. Originals may be gone as well.
-pub(crate) fn lost(backup: &Backup, bucket: &Bucket, part: &Part, number: u64, blocks: Height) {
+pub(crate) fn lost(backup: &Backup, store: &BackupStore, part: &Part, number: u64, blocks: Height) {
     // It is not known yet which backup this is.
-    if !bucket.is_marked() {
+    if !store.is_marked() {
         return;
     }
     let lost = SegmentError::Lost {
-        bucket: bucket.local_name(),
+        backup: store.local_name(),
         line: part.name(),
         number,
         blocks,
     };
     let mut told = lost.message();
-    if bucket.is_folder() {
+    if store.is_folder() {
         told = messages::LOSS_ON_DISK.with_part("loss", told);
-        check_request::request_check(backup, &bucket.to_string());
+        check_request::request_check(backup, &store.to_string());
     } else {
-        backup.link().notify_disk_change();
+        backup.connection().notify_disk_change();
     }
-    backup.link().report_problem(Work::Loss, told);
-    if let Err(error) = backup.link().knowledge.request_repair(&bucket.to_string()) {
+    backup.connection().report_problem(Work::Loss, told);
+    if let Err(error) = backup
+        .connection()
+        .knowledge
+        .request_repair(&store.to_string())
+    {
         tracing::warn!(%error, "cannot save that a backup must be repaired");
     }
 }

@@ -6,12 +6,12 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use futures_util::future::join_all;
-use kinfolio_backup_branches::bucket_error;
-use kinfolio_backup_store::{Bucket, BucketError, Contents};
+use kinfolio_backup_branches::store_error;
+use kinfolio_backup_store::{BackupStore, BackupStoreError, Contents};
 use kinfolio_common::platform::{is_same_file_system, sync_folder};
 use kinfolio_core::backup_name::disk_of;
 use kinfolio_core::error::Result;
-use kinfolio_core::services::BackupPlace;
+use kinfolio_core::services::KnownBackup;
 use kinfolio_environment::threads::block_in_place;
 use tokio::runtime::Handle;
 use tokio::task::spawn_blocking;
@@ -74,7 +74,7 @@ pub fn typed_address(text: &str) -> Result<Address> {
     let is_path = path.is_dir() || path.components().count() > 1 && !text.contains(':');
     let whole = std::path::absolute(path).ok().filter(|_| is_path);
     let whole = whole.as_deref().and_then(Path::to_str);
-    whole.unwrap_or(text).parse().map_err(bucket_error)
+    whole.unwrap_or(text).parse().map_err(store_error)
 }
 
 /// What people call the disk with this name in the ledger.
@@ -163,11 +163,11 @@ fn describe(root: &Path, path: &Path) -> Option<Folder> {
 }
 
 fn has_backup(folder: &Path) -> bool {
-    let bucket = folder
+    let store = folder
         .to_string_lossy()
         .parse()
-        .and_then(|address| Bucket::open(&address, []));
-    let contents = bucket.and_then(|bucket| Handle::current().block_on(bucket.contents()));
+        .and_then(|address| BackupStore::open(&address, []));
+    let contents = store.and_then(|store| Handle::current().block_on(store.contents()));
     contents.is_ok_and(|contents| contents != Contents::Nothing)
 }
 
@@ -182,17 +182,17 @@ pub async fn test(
     entered: Option<Credentials>,
     writes: bool,
 ) -> Result<Tested> {
-    let address = url.parse().map_err(bucket_error)?;
-    let bucket = connect_with(
+    let address = url.parse().map_err(store_error)?;
+    let store = connect_with(
         &address,
         entered.or(credentials::saved(root, &address)?).as_ref(),
     )?;
     let requests = async {
-        let has_backup = bucket.contents().await? != Contents::Nothing;
-        let may_vote = writes && bucket.is_conditional().await? && !bucket.is_folder();
-        let can_vote = may_vote && bucket.probe_swap().await.is_ok();
+        let has_backup = store.contents().await? != Contents::Nothing;
+        let may_vote = writes && store.is_conditional().await? && !store.is_folder();
+        let can_vote = may_vote && store.probe_swap().await.is_ok();
         let remarks = if writes {
-            bucket.examine().await?
+            store.examine().await?
         } else {
             Vec::new()
         };
@@ -203,12 +203,12 @@ pub async fn test(
         })
     };
     let tested = timeout(TEST_TIME, requests).await.unwrap_or_else(|_| {
-        Err(BucketError::Unreachable {
-            bucket: bucket.to_string(),
+        Err(BackupStoreError::Unreachable {
+            backup: store.to_string(),
             detail: format!("not within {} s", TEST_TIME.as_secs()),
         })
     });
-    tested.map_err(bucket_error)
+    tested.map_err(store_error)
 }
 
 /// Prepares this device for a backup at `url`: creates the folder of [`Folder::backup`], tests the place, and saves the
@@ -218,41 +218,41 @@ pub async fn test(
 /// Same as [`test`], or the credentials cannot be saved.
 pub async fn prepare(backup: &Backup, url: &str, entered: Option<Credentials>) -> Result<Tested> {
     let root = backup.layout().root();
-    let address: Address = url.parse().map_err(bucket_error)?;
-    let bucket = address.to_string();
+    let address: Address = url.parse().map_err(store_error)?;
+    let store = address.to_string();
     // If the folder of the current backup is missing, its disk may be.
     let is_disk_missing = || {
-        let link = backup.link();
-        link.address().as_ref() == Some(&bucket)
-            && !block_in_place(|| link.local().is_on_connected_disk(&bucket, root))
+        let connection = backup.connection();
+        connection.address().as_ref() == Some(&store)
+            && !block_in_place(|| connection.local().is_on_connected_disk(&store, root))
     };
     if let Some(folder) = address.folder()
         && folder.ends_with(FOLDER_NAME)
         && folder.parent().is_some_and(Path::is_dir)
         && !is_disk_missing()
     {
-        create_folder(folder, &bucket)?;
+        create_folder(folder, &store)?;
     }
     let tested = test(root, url, entered.clone(), true).await?;
     if let Some(entered) = entered.filter(|_| address.folder().is_none()) {
         credentials::save(root, &address, entered)?;
-        backup.link().reconnect();
+        backup.connection().reconnect();
     }
     Ok(tested)
 }
 
-/// Creates the folder of the backup at the address `bucket`, and those above it that are missing.
-pub(crate) fn create_folder(folder: &Path, bucket: &str) -> Result<()> {
+/// Creates the folder of the backup at the address `store`, and those above it that are missing.
+pub(crate) fn create_folder(folder: &Path, backup: &str) -> Result<()> {
     let Some(parent) = folder.parent().filter(|_| !folder.is_dir()) else {
         return Ok(());
     };
-    create_folder(parent, bucket)?;
+    create_folder(parent, store)?;
     let created = fs::create_dir(folder).and_then(|()| sync_folder(parent));
     // The disk may have no access rights.
     let _ = kinfolio_common::platform::inherit_access(folder, parent);
     created.map_err(|error| {
-        bucket_error(BucketError::Denied {
-            bucket: bucket.to_owned(),
+        store_error(BackupStoreError::Denied {
+            backup: store.to_owned(),
             detail: error.to_string(),
         })
     })

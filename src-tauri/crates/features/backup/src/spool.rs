@@ -1,4 +1,4 @@
-//! A checkpoint that is being uploaded to the bucket, saved in a file beside the library. So its
+//! A checkpoint that is being uploaded to the backup, saved in a file beside the library. So its
 //! hash is known before the upload, the catalogue is not locked during the upload, and after a
 //! crash exactly the same bytes are sent again.
 

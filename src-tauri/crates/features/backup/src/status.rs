@@ -1,24 +1,24 @@
 //! The status of the backup, as people see it.
 
 use kinfolio_core::household::peers;
-use kinfolio_core::services::BackupPlace;
+use kinfolio_core::services::KnownBackup;
 
-use crate::link::Status;
+use crate::connection::Status;
 use crate::{Backup, disks, messages};
 
-/// The status of the bucket on this device. `None` if none is set.
+/// The status of the backup on this device. `None` if none is set.
 pub fn status(backup: &Backup) -> Option<Status> {
-    let status = backup.link().status()?;
+    let status = backup.connection().status()?;
     // Without the choice of this backup, the next restore would go back to an earlier one.
-    let lacks_choice = backup.may_record() && backup.link().restored_from().is_some();
+    let lacks_choice = backup.may_record() && backup.connection().restored_from().is_some();
     let blocks = backup.node().tip().height + 1;
     // The disk may take seconds, so it is asked before the counts are locked.
-    let connected = backup.link().shown_as_connected();
+    let connected = backup.connection().shown_as_connected();
     let counts = backup.copies().counts.borrow();
-    let name = backup.link().name();
-    let knowledge = &backup.link().knowledge;
+    let name = backup.connection().name();
+    let knowledge = &backup.connection().knowledge;
     let known = knowledge.of(name.as_deref().unwrap_or_default());
-    let counted = name.and_then(|name| counts.as_ref()?.bucket(&name));
+    let counted = name.and_then(|name| counts.as_ref()?.backup(&name));
     let backed_up = status
         .backed_up
         .filter(|(height, _)| height + 1 == blocks)
@@ -29,9 +29,9 @@ pub fn status(backup: &Backup) -> Option<Status> {
         .borrow()
         .saturating_sub(backed_up) as u64;
     let changes_behind = changes_behind + u64::from(lacks_choice);
-    let address = status.bucket.as_deref().unwrap_or_default();
-    let is_checked =
-        status.checked == Some(*backup.link().disk_changes().borrow()) || !backup.may_record();
+    let address = status.backup.as_deref().unwrap_or_default();
+    let is_checked = status.checked == Some(*backup.connection().disk_changes().borrow())
+        || !backup.may_record();
     // The backup has gone on without a removed device, which is no fault of the backup.
     let trouble = status.trouble.map(|trouble| {
         if peers::is_removed(backup) {
@@ -45,7 +45,7 @@ pub fn status(backup: &Backup) -> Option<Status> {
         trouble,
         leaves_out_history: known.leaves_out_history,
         rehearsed_ms: known.rehearsed_ms,
-        is_on_own_disk: backup.link().is_on_own_disk(address) == Some(true),
+        is_on_own_disk: backup.connection().is_on_own_disk(address) == Some(true),
         votes: backup.node().bucket_voter().is_some(),
         originals: counted.map(|counted| counted.stored.saturating_sub(status.lost)),
         // The count may be a moment old. Originals that arrived since must be stored, too.

@@ -1,4 +1,4 @@
-//! Stores originals in the bucket, each once per household.
+//! Stores originals in the backup, each once per household.
 //!
 //! A device claims an original through the ledger, uploads it, reads it back, and records it
 //! together with others. Then the task is done. If the process dies in between, its claim expires,
@@ -17,11 +17,11 @@ use std::time::Duration;
 
 use futures_util::future::join_all;
 use futures_util::{StreamExt, TryStreamExt, stream};
-use kinfolio_backup_branches::bucket_error;
-use kinfolio_backup_store::{Bucket, BucketError, Put};
+use kinfolio_backup_branches::store_error;
+use kinfolio_backup_store::{BackupStore, BackupStoreError, Put};
 use kinfolio_catalog::{FileHash, LibraryEdit};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::services::{BackupPlace, PhotoFiles};
+use kinfolio_core::services::{KnownBackup, PhotoFiles};
 use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
@@ -51,7 +51,7 @@ const SMALL_PER_LARGE: u32 = 16;
 /// An original is small up to this size, and large from [`SMALL_PER_LARGE`] times as much.
 const SMALL_BYTES: u64 = 64 << 10;
 
-/// Large originals that are claimed together. While the bucket has a problem, only one is tried.
+/// Large originals that are claimed together. While the backup has a problem, only one is tried.
 const CLAIMED_AT_ONCE: u32 = 64;
 
 /// The same for small ones.
@@ -63,7 +63,7 @@ const RECORD_EVERY: Duration = Duration::from_secs(2);
 /// Pause before postponed originals are looked at again.
 const POSTPONED_PAUSE: Duration = Duration::from_secs(5);
 
-/// Stores missing originals in the bucket.
+/// Stores missing originals in the backup.
 pub(crate) struct Storing {
     files: Arc<dyn PhotoFiles>,
     waiting: UploadQueue,
@@ -89,7 +89,7 @@ impl Worker<Backup> for Storing {
     const ASKS_POWER_ITSELF: bool = true;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> =
-        Errors::Shown(|backup, error| backup.link().report(Work::Originals, error));
+        Errors::Shown(|backup, error| backup.connection().report(Work::Originals, error));
     const TRIGGERS: &'static [Trigger] = &[
         Trigger::Catalogue,
         Trigger::BackupDisk,
@@ -103,14 +103,14 @@ impl Worker<Backup> for Storing {
     }
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
-        let link = backup.link();
-        let is_new = self.waiting.switch_to(link.name().as_deref());
+        let connection = backup.connection();
+        let is_new = self.waiting.switch_to(connection.name().as_deref());
         let repaired = *backup.copies().suspects.repairs().borrow();
         if std::mem::replace(&mut self.repaired, repaired) != repaired {
             self.waiting.retry_failed();
             self.waiting.doubt_all();
         }
-        let downloaded = link.status().map_or(0, |status| status.arrived)
+        let downloaded = connection.status().map_or(0, |status| status.arrived)
             + repaired
             + backup.copies().downloads.borrow().here
             + *backup.stores().in_place.arrivals().borrow();
@@ -119,8 +119,8 @@ impl Worker<Backup> for Storing {
         {
             self.waiting.look_again();
         }
-        // At first it is unknown whether the bucket is there.
-        let after_trouble = is_new || link.has_trouble(Work::Originals);
+        // At first it is unknown whether the backup is there.
+        let after_trouble = is_new || connection.has_trouble(Work::Originals);
         let is_more = round(backup, &self.files, &mut self.waiting, after_trouble).await?;
         Ok(match is_more {
             true => Next::Now,
@@ -128,7 +128,7 @@ impl Worker<Backup> for Storing {
             false
                 if self.waiting.len() > 0
                     || self.downloaded != downloaded
-                    || link.is_unmarked() =>
+                    || connection.is_unmarked() =>
             {
                 Next::Within(POSTPONED_PAUSE)
             }
@@ -145,19 +145,19 @@ async fn round(
     waiting: &mut UploadQueue,
     after_trouble: bool,
 ) -> Result<bool> {
-    let link = backup.link();
-    let Some(bucket) = link.open().await.transpose()? else {
+    let connection = backup.connection();
+    let Some(store) = connection.open().await.transpose()? else {
         return Ok(false);
     };
-    let address = bucket.to_string();
+    let address = store.to_string();
     look(backup, waiting, &address).await?;
-    match marked(backup, &bucket).await? {
+    match marked(backup, &store).await? {
         Marked::Before => {}
         Marked::Now => return Ok(true),
         Marked::NotYet => return Ok(false),
     }
-    let is_paused = !bucket.is_folder() && backup.node().traffic().state().paused;
-    if is_paused || !backup.power().allows(transfer_to(&bucket)) {
+    let is_paused = !store.is_folder() && backup.node().traffic().state().paused;
+    if is_paused || !backup.power().allows(transfer_to(&store)) {
         return Ok(false);
     }
     let limit = if after_trouble {
@@ -176,9 +176,9 @@ async fn round(
         return Ok(false);
     }
     // Claiming takes a moment between two uploads. A backup that fails again and again must not prevent sleep.
-    let _permit = (!after_trouble).then(|| backup.power().begin(transfer_to(&bucket)));
+    let _permit = (!after_trouble).then(|| backup.power().begin(transfer_to(&store)));
     // Do not claim work that cannot be done.
-    bucket.reach().await.map_err(bucket_error)?;
+    store.reach().await.map_err(store_error)?;
     if !backup.may_record() {
         return Ok(false);
     }
@@ -192,9 +192,9 @@ async fn round(
     if claimed.is_empty() {
         return Ok(false);
     }
-    let stored = store(backup, files, waiting, &bucket, claimed).await;
+    let stored = store(backup, files, waiting, &store, claimed).await;
     waiting.is_failing = stored.is_err();
-    link.note(|status| status.waiting = Some(waiting.len()));
+    connection.note(|status| status.waiting = Some(waiting.len()));
     stored.map(|()| true)
 }
 
@@ -213,7 +213,7 @@ async fn look(backup: &Backup, waiting: &mut UploadQueue, address: &str) -> Resu
         Ok(looking)
     });
     *waiting = looked.await?;
-    backup.link().note(|status| {
+    backup.connection().note(|status| {
         (status.waiting, status.mean_bytes) = (Some(waiting.len()), waiting.mean_bytes());
         (status.new_versions, status.new_version_bytes) = waiting.unasked();
     });
@@ -225,10 +225,10 @@ async fn store(
     backup: &Backup,
     files: &Arc<dyn PhotoFiles>,
     waiting: &mut UploadQueue,
-    bucket: &Bucket,
+    store: &BackupStore,
     claimed: Vec<Claimed>,
 ) -> Result<()> {
-    let _permit = backup.power().begin(transfer_to(bucket));
+    let _permit = backup.power().begin(transfer_to(store));
     let mut held = claimed.clone();
     let mut stored = Vec::new();
     let mut recorded = Instant::now();
@@ -239,11 +239,11 @@ async fn store(
             // Each is a task, so that all cores hash and encrypt, and go on while others are recorded.
             let here = backup.clone();
             let files = files.clone();
-            let bucket = bucket.clone();
+            let store = store.clone();
             let room = Arc::clone(&room);
             let upload = async move {
                 let _room = room.acquire_many(weight(one.size)).await;
-                upload(&here, &*files, &bucket, one).await
+                upload(&here, &*files, &store, one).await
             };
             AbortOnDropHandle::new(backup.tasks().spawn(upload))
         })
@@ -254,8 +254,8 @@ async fn store(
                 renew(backup, &held).await?;
                 continue;
             }
-            () = backup.node().traffic().paused(), if !bucket.is_folder() => break Ok(()),
-            () = backup.power().forbids(transfer_to(bucket)) => break Ok(()),
+            () = backup.node().traffic().paused(), if !store.is_folder() => break Ok(()),
+            () = backup.power().forbids(transfer_to(store)) => break Ok(()),
             uploaded = uploads.next() => match uploaded {
                 Some(Ok(uploaded)) => uploaded,
                 Some(Err(ended)) if ended.is_panic() => resume_unwind(ended.into_panic()),
@@ -265,25 +265,25 @@ async fn store(
         };
         match put {
             Ok(()) => stored.push(one),
-            Err(error) if error.is_about_all() => break Err(bucket_error(error)),
+            Err(error) if error.is_about_all() => break Err(store_error(error)),
             Err(_) if is_file_away(backup, &one.id) => {
                 waiting.skip(one.id);
                 held.retain(|other| other.id != one.id);
             }
             Err(error) => {
                 tracing::error!(%error, "an original was not stored in the bucket; it is tried again after a repair or a restart");
-                backup.link().note(|status| status.failed += 1);
+                backup.connection().note(|status| status.failed += 1);
                 waiting.fail(one.id);
                 held.retain(|other| other.id != one.id);
             }
         }
         if recorded.elapsed() >= RECORD_EVERY {
-            record(backup, waiting, bucket, &mut held, &mut stored).await?;
+            record(backup, waiting, store, &mut held, &mut stored).await?;
             recorded = Instant::now();
         }
     };
     drop(uploads);
-    record(backup, waiting, bucket, &mut held, &mut stored).await?;
+    record(backup, waiting, store, &mut held, &mut stored).await?;
     ended
 }
 
@@ -296,15 +296,15 @@ fn is_file_away(backup: &Backup, id: &FileHash) -> bool {
 async fn upload(
     backup: &Backup,
     files: &dyn PhotoFiles,
-    bucket: &Bucket,
+    store: &BackupStore,
     one: Claimed,
-) -> (Claimed, Result<(), BucketError>) {
-    let put = put(backup, bucket, &one).await;
+) -> (Claimed, Result<(), BackupStoreError>) {
+    let put = put(backup, store, &one).await;
     match put {
         Err(error) if !error.is_about_all() => {
             match files.repair_if_damaged(one.id).await {
                 Ok(true) => {
-                    let again = self::put(backup, bucket, &one).await;
+                    let again = self::put(backup, store, &one).await;
                     (one, again)
                 }
                 // The function that found the error has reported it.
@@ -315,24 +315,24 @@ async fn upload(
     }
 }
 
-async fn put(backup: &Backup, bucket: &Bucket, one: &Claimed) -> Result<(), BucketError> {
+async fn put(backup: &Backup, store: &BackupStore, one: &Claimed) -> Result<(), BackupStoreError> {
     let id = original_id(one.id, one.generation);
     let opened = backup.stores().originals.open_range(&one.id, None).await;
     let put = match opened {
         Ok(original) => {
             let mut bytes = original.stream.map_err(io::Error::other).boxed();
-            if !bucket.is_folder() {
+            if !store.is_folder() {
                 bytes = backup.node().traffic().upload(bytes);
             }
-            bucket.put_original(id, one.size, bytes).await
+            store.put_original(id, one.size, bytes).await
         }
         Err(error) => {
             let bytes = stream::iter([Err(io::Error::other(error))]);
-            bucket.put_original(id, one.size, bytes).await
+            store.put_original(id, one.size, bytes).await
         }
     };
     if put? == Put::New
-        && let Err(error) = previews::store(backup, bucket, one.id, id).await
+        && let Err(error) = previews::store(backup, store, one.id, id).await
     {
         // They can be made from the original.
         tracing::debug!(%error, "previews were not stored in the bucket");
@@ -344,7 +344,7 @@ async fn put(backup: &Backup, bucket: &Bucket, one: &Claimed) -> Result<(), Buck
 async fn record(
     backup: &Backup,
     waiting: &mut UploadQueue,
-    bucket: &Bucket,
+    store: &BackupStore,
     held: &mut Vec<Claimed>,
     stored: &mut Vec<Claimed>,
 ) -> Result<()> {
@@ -353,7 +353,7 @@ async fn record(
     }
     record_stored(
         backup,
-        bucket,
+        store,
         stored.iter().map(|one| (one.generation, one.id)).collect(),
     )
     .await?;
@@ -361,7 +361,7 @@ async fn record(
     let ids = BTreeSet::from_iter(done.iter().map(|one| one.id));
     held.retain(|one| !ids.contains(&one.id));
     let count = done.len() as u64;
-    backup.link().note(|status| status.stored += count);
+    backup.connection().note(|status| status.stored += count);
     let finished = done.into_iter().map(async |one| {
         if let Some(token) = one.token {
             claim::finish(backup, one.task, token).await?;
@@ -372,29 +372,29 @@ async fn record(
         waiting.forget(id?);
     }
     backup
-        .link()
+        .connection()
         .note(|status| status.waiting = Some(waiting.len()));
     Ok(())
 }
 
-/// Records that originals of these generations were verified in the bucket.
+/// Records that originals of these generations were verified in the backup.
 pub(crate) async fn record_stored(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     mut stored: Vec<(Height, FileHash)>,
 ) -> Result<()> {
     if stored.is_empty() {
         return Ok(());
     }
     // A restore brings back only the originals whose records it finds.
-    bundles::flush(backup, bucket).await?;
+    bundles::flush(backup, store).await?;
     stored.sort_unstable();
     for lot in stored
         .chunk_by(|one, other| one.0 == other.0)
         .flat_map(|lot| lot.chunks(PHOTOS_PER_PAYLOAD))
     {
         let edit = LibraryEdit::Stored {
-            bucket: bucket.to_string(),
+            backup: store.to_string(),
             originals: lot.iter().map(|(_, id)| *id).collect(),
             generation: lot[0].0,
             verified_ms: now_ms(),

@@ -8,7 +8,7 @@ use kinfolio_core::lifecycle::founding::{Founding, found};
 use kinfolio_core::lifecycle::opening::Locked;
 use kinfolio_core::projection::rebuilding::Reporter;
 
-use crate::{Backup, Link};
+use crate::{Backup, BackupConnection};
 
 /// The backup of a new library, whose workers do not run, and an empty folder beside it.
 pub(crate) async fn new_backup(folder: &Path) -> (Backup, PathBuf) {
@@ -22,7 +22,10 @@ pub(crate) async fn new_backup(folder: &Path) -> (Backup, PathBuf) {
         .unwrap()
         .with_ledger(None, None, &Reporter::default())
         .unwrap();
-    let link = Arc::new(Link::new(&layout, &parts).unwrap());
-    let core = parts.start(link.clone(), Arc::new(drop)).await.unwrap();
-    (Backup::new(core, link), nas)
+    let connection = Arc::new(BackupConnection::new(&layout, &parts).unwrap());
+    let core = parts
+        .start(connection.clone(), Arc::new(drop))
+        .await
+        .unwrap();
+    (Backup::new(core, connection), nas)
 }

@@ -1,4 +1,4 @@
-//! The originals that this device can store in the bucket. It finds them by following the
+//! The originals that this device can store in the backup. It finds them by following the
 //! catalogue.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,11 +16,11 @@ const WAITING_MAX: usize = 4096;
 /// Photos checked in one step.
 const LOOK_MAX: usize = 1024;
 
-/// Originals that are here but not known to be in the bucket.
+/// Originals that are here but not known to be in the backup.
 #[derive(Debug, Default)]
 pub(crate) struct UploadQueue {
-    /// The name of the bucket that they wait for.
-    bucket: Option<String>,
+    /// The name of the backup that they wait for.
+    backup: Option<String>,
     /// How far the catalogue was checked.
     seen: Cursor,
     /// From where on originals were left out because they were not here.
@@ -30,7 +30,7 @@ pub(crate) struct UploadQueue {
     failed: BTreeMap<FileHash, Original>,
     /// New versions that wait for people to agree. They do not count as waiting either.
     unasked: BTreeMap<FileHash, Original>,
-    /// Whether the last uploads have ended with a problem of the bucket.
+    /// Whether the last uploads have ended with a problem of the backup.
     pub(crate) is_failing: bool,
 }
 
@@ -46,12 +46,12 @@ struct Original {
 }
 
 impl UploadQueue {
-    /// Starts again if this is another bucket than before, and returns whether it is.
-    pub(crate) fn switch_to(&mut self, bucket: Option<&str>) -> bool {
-        let is_other = self.bucket.as_deref() != bucket;
+    /// Starts again if this is another backup than before, and returns whether it is.
+    pub(crate) fn switch_to(&mut self, backup: Option<&str>) -> bool {
+        let is_other = self.backup.as_deref() != store;
         if is_other {
             *self = Self {
-                bucket: bucket.map(str::to_owned),
+                backup: store.map(str::to_owned),
                 ..Self::default()
             };
         }
@@ -63,15 +63,15 @@ impl UploadQueue {
         &mut self,
         catalog: &View,
         originals: &OriginalStore,
-        bucket: &str,
+        backup: &str,
         need_answer: bool,
     ) -> Result<()> {
-        self.switch_to(Some(bucket));
+        self.switch_to(Some(store));
         if !need_answer {
             self.originals.append(&mut self.unasked);
         }
         let known: Vec<_> = self.originals.keys().copied().collect();
-        let missing = BTreeSet::from_iter(catalog.not_stored(bucket, &known)?);
+        let missing = BTreeSet::from_iter(catalog.not_stored(store, &known)?);
         let is_missing = |id: &FileHash, one: &Original| missing.contains(&(*id, one.generation));
         self.originals.retain(|id, one| is_missing(id, one));
         while self.originals.len() < WAITING_MAX && self.seen != catalog.cursor() {
@@ -79,7 +79,7 @@ impl UploadQueue {
             for id in &ids {
                 self.unasked.remove(id);
             }
-            for (id, generation) in catalog.not_stored_with_needless(bucket, &ids)? {
+            for (id, generation) in catalog.not_stored_with_needless(store, &ids)? {
                 let here = originals.len(&id).map_err(LibraryError::Blob)?;
                 if here.is_none() && catalog.is_needless(&id)? {
                     // No device has this version. But if another backup does, a person can bring it here by opening it.
@@ -95,7 +95,7 @@ impl UploadQueue {
                         generation,
                         not_before: None,
                     };
-                    if need_answer && has_picture(catalog, bucket, &id)? {
+                    if need_answer && has_picture(catalog, store, &id)? {
                         self.unasked.insert(id, original);
                     } else {
                         self.originals.entry(id).or_insert(original);

@@ -1,12 +1,12 @@
-//! The bucket's vote: passes this device's requests on to the registers in the bucket, which are
+//! The backup's vote: passes this device's requests on to the registers in the backup, which are
 //! stored beside the ledger's segments. The voting protocol is in the `node` crate.
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use kinfolio_backup_branches::bucket_error;
-use kinfolio_backup_store::{Bucket, BucketError, Version};
+use kinfolio_backup_branches::store_error;
+use kinfolio_backup_store::{BackupStore, BackupStoreError, Version};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
@@ -26,7 +26,7 @@ const PAUSE: Duration = Duration::from_secs(1);
 /// The registers of one voter.
 struct Votes<'a> {
     backup: &'a Backup,
-    bucket: Arc<Bucket>,
+    store: Arc<BackupStore>,
     voter: String,
 }
 
@@ -35,8 +35,8 @@ impl Votes<'_> {
     async fn timely<T>(&self, request: impl Future<Output = Result<T>> + Send) -> Result<T> {
         let answer = tokio::time::timeout(REQUEST, request).await;
         answer.unwrap_or_else(|_| {
-            Err(bucket_error(BucketError::Unreachable {
-                bucket: self.bucket.to_string(),
+            Err(store_error(BackupStoreError::Unreachable {
+                backup: self.backup.to_string(),
                 detail: format!("not within {} s", REQUEST.as_secs()),
             }))
         })
@@ -49,8 +49,8 @@ impl Registers for Votes<'_> {
 
     async fn read(&self, name: &str) -> Result<Option<(Bytes, Version)>> {
         self.timely(async {
-            let read = self.bucket.register(&self.voter, name).await;
-            read.map_err(bucket_error)
+            let read = self.backup.register(&self.voter, name).await;
+            read.map_err(store_error)
         })
         .await
     }
@@ -62,29 +62,29 @@ impl Registers for Votes<'_> {
         expected: Option<Version>,
     ) -> Result<Option<Version>> {
         self.timely(async {
-            let swapped = self.bucket.swap(&self.voter, name, bytes, expected).await;
-            swapped.map_err(bucket_error)
+            let swapped = self.backup.swap(&self.voter, name, bytes, expected).await;
+            swapped.map_err(store_error)
         })
         .await
     }
 
     /// Has no timeout, because there may be much to store at first.
     async fn keep(&self, height: Height) -> Result<()> {
-        ledger::reach(self.backup, &self.bucket, height).await
+        ledger::reach(self.backup, &self.backup, height).await
     }
 
     async fn end(&self) -> Result<Height> {
-        self.timely(ledger::end(self.backup, &self.bucket)).await
+        self.timely(ledger::end(self.backup, &self.backup)).await
     }
 }
 
-/// Passes this device's requests on to the bucket while it has a vote.
+/// Passes this device's requests on to the backup while it has a vote.
 pub(crate) struct Voting;
 
 impl Worker<Backup> for Voting {
     const WORK: power::Work = power::Work::Essential;
     const ERRORS: Errors<Backup> =
-        Errors::Shown(|backup, error| backup.link().report(Work::Vote, error));
+        Errors::Shown(|backup, error| backup.connection().report(Work::Vote, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
@@ -94,7 +94,7 @@ impl Worker<Backup> for Voting {
         };
         let mut changes = node.watch_household();
         tokio::select! {
-            // This lasts as long as the bucket votes.
+            // This lasts as long as the backup votes.
             served = activity::idle(serve(backup, voter)) => {
                 served.inspect_err(|error| node.bucket_is_away(voter, error.to_string()))?;
                 Ok(Next::After(PAUSE))
@@ -105,45 +105,45 @@ impl Worker<Backup> for Voting {
 }
 
 async fn serve(backup: &Backup, voter: DeviceId) -> Result<()> {
-    let bucket = backup.link().open().await;
-    let bucket = bucket.unwrap_or(Err(BackupError::NoBucket.into()))?;
+    let store = backup.connection().open().await;
+    let store = store.unwrap_or(Err(BackupError::NoBackup.into()))?;
     let voter_name = voter.to_string();
-    let is_voter = bucket.is_voter(&voter_name).await;
-    if !is_voter.map_err(bucket_error)? {
-        let bucket = bucket.to_string();
-        return Err(BackupError::OtherBucketVotes { bucket }.into());
+    let is_voter = store.is_voter(&voter_name).await;
+    if !is_voter.map_err(store_error)? {
+        let store = store.to_string();
+        return Err(BackupError::OtherBackupVotes { store }.into());
     }
-    backup.link().clear_problem(Work::Vote);
+    backup.connection().clear_problem(Work::Vote);
     let votes = Votes {
         backup,
-        bucket: Arc::clone(&bucket),
+        backup: Arc::clone(&store),
         voter: voter_name,
     };
     let served = backup.node().vote_for(voter, votes).await;
     served.map_err(|error| match error {
         VoteError::Store(error) => error,
         other => BackupError::Vote {
-            bucket: bucket.to_string(),
+            backup: store.to_string(),
             reason: other.to_string(),
         }
         .into(),
     })
 }
 
-/// Prepares the bucket for voting. Its compare-and-swap must work, and it must hold the ledger up
-/// to the local tip. Returns the bucket as a new member with its own id.
+/// Prepares the backup for voting. Its compare-and-swap must work, and it must hold the ledger up
+/// to the local tip. Returns the backup as a new member with its own id.
 ///
 /// # Errors
-/// No bucket is set, it cannot vote, or it fails.
+/// No backup is set, it cannot vote, or it fails.
 pub async fn prepare(backup: &Backup) -> Result<Member> {
-    let bucket = backup.link().open().await;
-    let bucket = bucket.unwrap_or(Err(BackupError::NoBucket.into()))?;
-    bucket.reach().await.map_err(bucket_error)?;
-    bucket.probe_swap().await.map_err(bucket_error)?;
-    ledger::reach(backup, &bucket, backup.node().tip().height).await?;
-    let member = kinfolio_node::new_bucket(&bucket.to_string());
+    let store = backup.connection().open().await;
+    let store = store.unwrap_or(Err(BackupError::NoBackup.into()))?;
+    store.reach().await.map_err(store_error)?;
+    store.probe_swap().await.map_err(store_error)?;
+    ledger::reach(backup, &store, backup.node().tip().height).await?;
+    let member = kinfolio_node::new_bucket(&store.to_string());
     let voter = member.id.to_string();
-    let made = bucket.be_voter(&voter, member.key.to_bytes()).await;
-    made.map_err(bucket_error)?;
+    let made = store.be_voter(&voter, member.key.to_bytes()).await;
+    made.map_err(store_error)?;
     Ok(member)
 }

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use kinfolio_backup_branches::as_bucket_error;
-use kinfolio_backup_store::{Bucket, BucketError, Contents};
+use kinfolio_backup_branches::as_store_error;
+use kinfolio_backup_store::{BackupStore, BackupStoreError, Contents};
 use kinfolio_core::error::Result;
 use kinfolio_core::household::peers;
-use kinfolio_core::services::{BackupPlace, Presence};
+use kinfolio_core::services::{KnownBackup, Presence};
 use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::now_ms;
@@ -32,10 +32,10 @@ impl Worker<Backup> for Watching {
     const TRIGGERS: &'static [Trigger] = &[Trigger::BackupDisk];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
-        let Some(name) = backup.link().name() else {
+        let Some(name) = backup.connection().name() else {
             return Ok(Next::Change);
         };
-        let noted = backup.link().local().get().seen.get(&name).copied();
+        let noted = backup.connection().local().get().seen.get(&name).copied();
         if noted.is_none_or(|ms| now_ms().abs_diff(ms) >= NOTE_AGE_MS) {
             look(backup).await;
         }
@@ -49,7 +49,7 @@ pub(crate) async fn look(backup: &Backup) -> Presence {
     let found = tokio::time::timeout(ANSWER_TIME, presence(backup)).await;
     let found = found.unwrap_or(Presence::Away);
     if let Presence::Connected(name) = &found {
-        let local = backup.link().local();
+        let local = backup.connection().local();
         if let Err(error) = local.change(|local| local.seen.extend([(name.clone(), now_ms())])) {
             tracing::warn!(%error, "cannot save when the backup was seen");
         }
@@ -58,13 +58,20 @@ pub(crate) async fn look(backup: &Backup) -> Presence {
 }
 
 async fn presence(backup: &Backup) -> Presence {
-    let link = backup.link();
-    let is_cloud = link.address().is_some_and(|at| !at.starts_with("file:"));
-    match link.open().await {
-        Some(Ok(bucket)) => presence_of(&bucket).await,
-        Some(Err(error)) => match as_bucket_error(&error) {
-            Some(BucketError::NoSuchBucket { .. }) if is_cloud => Presence::Lacking,
-            _ if link.status().is_some_and(|status| status.is_other_disk) => Presence::Lacking,
+    let connection = backup.connection();
+    let is_cloud = connection
+        .address()
+        .is_some_and(|at| !at.starts_with("file:"));
+    match connection.open().await {
+        Some(Ok(store)) => presence_of(&store).await,
+        Some(Err(error)) => match as_store_error(&error) {
+            Some(BackupStoreError::NoSuchBucket { .. }) if is_cloud => Presence::Lacking,
+            _ if connection
+                .status()
+                .is_some_and(|status| status.is_other_disk) =>
+            {
+                Presence::Lacking
+            }
             _ => Presence::Away,
         },
         None => Presence::Away,
@@ -72,12 +79,14 @@ async fn presence(backup: &Backup) -> Presence {
 }
 
 /// Opening a folder has read its marker, but a cloud stays open whatever happens to it.
-async fn presence_of(bucket: &Bucket) -> Presence {
-    match bucket.contents().await {
+async fn presence_of(store: &BackupStore) -> Presence {
+    match store.contents().await {
         // A folder with other files than this device has stored there gets no marker.
-        Ok(Contents::Plain | Contents::Encrypted) if !bucket.is_marked() => Presence::Lacking,
-        Ok(Contents::Plain | Contents::Encrypted) => Presence::Connected(bucket.to_string()),
-        Ok(Contents::Nothing) | Err(BucketError::NoSuchBucket { .. }) if !bucket.is_folder() => {
+        Ok(Contents::Plain | Contents::Encrypted) if !store.is_marked() => Presence::Lacking,
+        Ok(Contents::Plain | Contents::Encrypted) => Presence::Connected(store.to_string()),
+        Ok(Contents::Nothing) | Err(BackupStoreError::NoSuchBucket { .. })
+            if !store.is_folder() =>
+        {
             Presence::Lacking
         }
         _ => Presence::Away,
@@ -99,14 +108,14 @@ async fn tell_other_devices(backup: &Backup, name: &str) -> Result<()> {
         return Ok(());
     }
     // Other work reports what is wrong with the backup.
-    let bucket = backup.link().open().await.and_then(Result::ok);
+    let store = backup.connection().open().await.and_then(Result::ok);
     let read = backup.read(move |view| Ok((view.photo(&id)?, view.generation(&id)?)));
-    let (Some(bucket), (Some(photo), generation)) = (bucket, read.await?) else {
+    let (Some(store), (Some(photo), generation)) = (store, read.await?) else {
         return Ok(());
     };
     let holder = original_check::holds_now(backup, id, photo.size, verified_ms).await?;
-    if holder.as_deref() == Some(name) && bucket.to_string() == name {
-        storing::record_stored(backup, &bucket, vec![(generation, id)]).await?;
+    if holder.as_deref() == Some(name) && store.to_string() == name {
+        storing::record_stored(backup, &store, vec![(generation, id)]).await?;
     }
     Ok(())
 }

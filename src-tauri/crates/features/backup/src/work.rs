@@ -1,11 +1,11 @@
-//! The kinds of work with the bucket, in the order in which their problems are reported.
+//! The kinds of work with the backup, in the order in which their problems are reported.
 
-/// The kinds of work with the bucket. Each has its own problems.
+/// The kinds of work with the backup. Each has its own problems.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Work {
     /// Not a kind of work: a restore would leave out this device's history. Reported before everything else.
     LeftOut,
-    /// Whether the bucket can be reached.
+    /// Whether the backup can be reached.
     Reach,
     Originals,
     /// Originals that the household has stored there are missing.

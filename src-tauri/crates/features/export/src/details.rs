@@ -23,7 +23,7 @@ use kinfolio_catalog::{Taken, TakenSource};
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::earlier_values::Past;
-use kinfolio_formats::details::{AlbumPlace, Described, Removed};
+use kinfolio_formats::details::{AlbumMembership, Described, Removed};
 use kinfolio_formats::xmp::writer::{CurrentDetails, FaceRegions, merged_sidecar, new_sidecar};
 use kinfolio_formats::xmp::{checksum, face_regions, packed};
 use kinfolio_vision::groups::named_areas;
@@ -186,12 +186,12 @@ fn regions(view: &View, photo: &PhotoFile) -> Result<FaceRegions> {
     })
 }
 
-fn album_places(photo: &PhotoFile, albums: &Albums) -> Vec<AlbumPlace> {
+fn album_places(photo: &PhotoFile, albums: &Albums) -> Vec<AlbumMembership> {
     let places = photo.albums.iter().filter_map(|name| {
         let album = albums.get(name)?;
         let cover = album.cover == Some(photo.id);
         (cover || album.order != AlbumOrder::default() || album.folder.is_some()).then(|| {
-            AlbumPlace {
+            AlbumMembership {
                 album: name.clone(),
                 order: album.order.name().to_owned(),
                 folder: album.folder.clone(),

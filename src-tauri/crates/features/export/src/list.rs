@@ -19,7 +19,7 @@ use kinfolio_core::reading::query::{Wanted, parse, search};
 use kinfolio_core::reading::selection::Selection;
 use kinfolio_environment::random;
 
-use crate::part::Part;
+use crate::part::TemporaryFile;
 use crate::{ExportId, Exporter};
 
 /// Photos that are read at a time.
@@ -113,7 +113,7 @@ pub async fn write_photo_list(
     let failed = |source| LibraryError::io("write", path, source);
     let mut pieces = std::pin::pin!(photo_list(exporter, request)?);
     let folder = path.parent().unwrap_or(path);
-    let mut part = Part::create(folder, ExportId(random()))
+    let mut part = TemporaryFile::create(folder, ExportId(random()))
         .await
         .map_err(failed)?;
     while let Some(piece) = pieces.next().await {

@@ -10,12 +10,12 @@ use tokio::io::AsyncWriteExt;
 use crate::ExportId;
 
 /// A file with a temporary name. It is deleted unless it is moved to its place.
-pub(crate) struct Part {
+pub(crate) struct TemporaryFile {
     path: PathBuf,
     file: File,
 }
 
-impl Part {
+impl TemporaryFile {
     /// Creates a file in `folder`. Its name contains the export's id, so that it does not overwrite
     /// anything. An export writes only one file at a time.
     pub(crate) async fn create(folder: &Path, export: ExportId) -> io::Result<Self> {
@@ -57,7 +57,7 @@ impl Part {
     }
 }
 
-impl Drop for Part {
+impl Drop for TemporaryFile {
     fn drop(&mut self) {
         // Best effort: if the file was moved, it is no longer here. If it could not be written,
         // that earlier error is the one to report.

@@ -77,7 +77,7 @@ struct Export<'a> {
 }
 
 /// Where a copy goes.
-struct Place {
+struct Destination {
     path: PathBuf,
     existing: Existing,
     sidecar: PathBuf,
@@ -251,7 +251,12 @@ impl Export<'_> {
 }
 
 /// The places for the files of one photo.
-fn places(names: &mut Names, request: &Request, copies: &[PhotoCopy], album: &str) -> Vec<Place> {
+fn places(
+    names: &mut Names,
+    request: &Request,
+    copies: &[PhotoCopy],
+    album: &str,
+) -> Vec<Destination> {
     let mut displaced = Vec::new();
     let assigned = names.assign(
         copies,
@@ -278,7 +283,7 @@ fn places(names: &mut Names, request: &Request, copies: &[PhotoCopy], album: &st
                 && is_raw
                 && !existing::is_sidecar_of_other(&short, &copy.photo.id)
                 && names.take(&short);
-            Place {
+            Destination {
                 sidecar: if is_short { short } else { beside(&path) },
                 path,
                 existing,

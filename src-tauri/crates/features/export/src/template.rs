@@ -52,7 +52,7 @@ pub enum ParseTemplateError {
     #[error(
         "a part of the path is empty, `.` or `..`: write a path relative to the export folder, such as {{yyyy}}/{{name}}"
     )]
-    Part,
+    TemporaryFile,
 }
 
 impl FromStr for Template {
@@ -60,7 +60,7 @@ impl FromStr for Template {
 
     fn from_str(text: &str) -> Result<Template, ParseTemplateError> {
         let parts = text.split(std::path::is_separator).map(|part| match part {
-            "" | "." | ".." => Err(ParseTemplateError::Part),
+            "" | "." | ".." => Err(ParseTemplateError::TemporaryFile),
             part => pieces(part),
         });
         let parts = parts.collect::<Result<_, _>>()?;

@@ -6,7 +6,7 @@ use kinfolio_catalog::album::{AlbumOrder, AlbumSetting, SEQUENCE_MAX};
 use kinfolio_catalog::{FeatureLevel, FileHash, LabelKind, SettingsChange, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::writing::{feature_level, submit};
-use kinfolio_formats::details::AlbumPlace;
+use kinfolio_formats::details::AlbumMembership;
 
 use crate::Ingest;
 
@@ -25,7 +25,7 @@ struct Arrangement {
 }
 
 impl Arrangements {
-    pub(crate) fn note(&mut self, id: FileHash, is_new: bool, places: &[AlbumPlace]) {
+    pub(crate) fn note(&mut self, id: FileHash, is_new: bool, places: &[AlbumMembership]) {
         for place in places {
             let Ok(name) = LabelKind::Albums.label(&place.album) else {
                 continue;

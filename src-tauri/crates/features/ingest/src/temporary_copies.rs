@@ -160,7 +160,7 @@ fn is_only_in_place(ingest: &Ingest, view: &View, id: &FileHash) -> Result<bool>
     }
     let copies = view.copies_in_household(id)?;
     Ok(copies.devices.is_empty()
-        && copies.buckets.is_empty()
+        && copies.backups.is_empty()
         && !ingest.stores().originals.holds(id))
 }
 

@@ -1,5 +1,5 @@
 //! Before an original is deleted here, this checks that another copy is good right now. Either a
-//! device that is known to hold it hashes it again, or the copy in the bucket is checked. The
+//! device that is known to hold it hashes it again, or the copy in the backup is checked. The
 //! ledger may be out of date: a file may have been deleted or damaged since.
 //!
 //! Two devices that delete at the same time may confirm each other's copies, and the ledger may
@@ -32,8 +32,8 @@ const HASHING_TIME_MAX: Duration = Duration::from_secs(300);
 const PAUSE_MIN: Duration = Duration::from_secs(3);
 const PAUSE_MAX: Duration = Duration::from_secs(600);
 
-/// Originals checked in the bucket in parallel.
-const BUCKET_AT_ONCE: usize = 4;
+/// Originals checked in the backup in parallel.
+const BACKUP_AT_ONCE: usize = 4;
 
 /// What is known about other copies of the originals to delete.
 #[derive(Default)]
@@ -43,7 +43,7 @@ pub(crate) struct Confirmed {
     /// The devices that could be reached.
     reach: BTreeSet<DeviceId>,
     /// The backup that was connected.
-    bucket: Option<String>,
+    backup: Option<String>,
     /// The number of unconfirmed originals in the last log message.
     logged: usize,
 }
@@ -58,8 +58,8 @@ struct Seen {
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Copy {
     Device(DeviceId),
-    /// In the bucket with this name.
-    Bucket(String),
+    /// In the backup with this name.
+    Backup(String),
 }
 
 struct Tried {
@@ -72,7 +72,7 @@ struct Asked {
     id: FileHash,
     size: u64,
     holders: Vec<DeviceId>,
-    /// When the bucket's copy was last verified, in Unix milliseconds.
+    /// When the backup's copy was last verified, in Unix milliseconds.
     stored_ms: Option<i64>,
 }
 
@@ -114,9 +114,9 @@ impl Confirmed {
     /// about again.
     pub(crate) fn look_around(&mut self, replication: &Replication) {
         let reach = BTreeSet::from_iter(within_reach(replication, None));
-        let bucket = replication.copies().backup_place.connected_name();
-        let come = !reach.is_subset(&self.reach) || bucket.is_some() && bucket != self.bucket;
-        (self.reach, self.bucket) = (reach, bucket);
+        let backup = replication.copies().known_backup.connected_name();
+        let come = !reach.is_subset(&self.reach) || backup.is_some() && backup != self.backup;
+        (self.reach, self.backup) = (reach, backup);
         if come {
             self.tried.clear();
         }
@@ -137,7 +137,7 @@ impl Confirmed {
         for device in devices {
             self.ask_device(replication, device, &asked, until).await;
         }
-        self.ask_bucket(replication, &asked, until).await;
+        self.ask_backup(replication, &asked, until).await;
         let out_of_time = Instant::now() > until;
         for one in &asked {
             match self.holds(&one.id) {
@@ -167,7 +167,7 @@ impl Confirmed {
         let seen = seen.filter_map(|id| Some((*id, self.seen.get(id)?.on.clone())));
         let seen: Vec<_> = seen.collect();
         // The disk may have been removed since.
-        let here = replication.copies().backup_place.connected_name();
+        let here = replication.copies().known_backup.connected_name();
         let places = CopyHolders::of(replication);
         let look = replication.read(move |view| {
             let mut standing = BTreeSet::new();
@@ -175,7 +175,7 @@ impl Confirmed {
                 let copies = places.copies(view, &id)?;
                 let counts = match on {
                     Copy::Device(device) => copies.is_on(device),
-                    Copy::Bucket(name) => {
+                    Copy::Backup(name) => {
                         here.as_ref() == Some(&name) && copies.in_backup(&name).is_some()
                     }
                 };
@@ -195,7 +195,7 @@ impl Confirmed {
 
     async fn holders(&self, replication: &Replication, ids: Vec<FileHash>) -> Result<Vec<Asked>> {
         let places = CopyHolders::of(replication);
-        let address = replication.copies().backup_place.name();
+        let address = replication.copies().known_backup.name();
         let look = replication.read(move |catalog| {
             let mut asked = Vec::with_capacity(ids.len());
             for id in ids {
@@ -267,7 +267,7 @@ impl Confirmed {
         Ok(())
     }
 
-    async fn ask_bucket(&mut self, replication: &Replication, asked: &[Asked], until: Instant) {
+    async fn ask_backup(&mut self, replication: &Replication, asked: &[Asked], until: Instant) {
         let left = asked.iter().filter(|one| !self.holds(&one.id));
         let left: Vec<_> = left
             .filter_map(|one| Some((one.id, one.size, one.stored_ms?)))
@@ -275,10 +275,10 @@ impl Confirmed {
         let looks = left.into_iter().map(|(id, size, stored_ms)| async move {
             (id, replication.backup.holds_now(id, size, stored_ms).await)
         });
-        let mut looks = stream::iter(looks).buffer_unordered(BUCKET_AT_ONCE);
+        let mut looks = stream::iter(looks).buffer_unordered(BACKUP_AT_ONCE);
         while let Some((id, found)) = looks.next().await {
             match found {
-                Ok(Some(name)) => self.is_good(id, Copy::Bucket(name)),
+                Ok(Some(name)) => self.is_good(id, Copy::Backup(name)),
                 Ok(None) => {}
                 Err(error) => {
                     tracing::warn!(%id, %error, "cannot check whether the bucket holds an original");
@@ -311,7 +311,7 @@ mod tests {
             assert!(!confirmed.is_due(&id) && confirmed.pause() <= Some(pause));
         }
         assert_eq!(last, PAUSE_MAX);
-        confirmed.is_good(id, Copy::Bucket("s3://b".to_owned()));
+        confirmed.is_good(id, Copy::Backup("s3://b".to_owned()));
         assert!(confirmed.holds(&id) && !confirmed.is_due(&id));
         confirmed.forget(&id);
         assert!(confirmed.is_due(&id) && !confirmed.holds(&id));

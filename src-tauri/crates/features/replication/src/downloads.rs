@@ -451,11 +451,11 @@ impl Downloads {
     }
 }
 
-/// Whether there is no source to download from: no reachable device, and no bucket.
+/// Whether there is no source to download from: no reachable device, and no backup.
 fn is_cut_off(replication: &Replication) -> bool {
     within_reach(replication, None).is_empty()
-        && replication.copies().backup_place.address().is_none()
-        && replication.copies().backup_place.origin_address().is_none()
+        && replication.copies().known_backup.address().is_none()
+        && replication.copies().known_backup.origin_address().is_none()
 }
 
 /// Records that this device holds the originals that the blocks from `from` to `to` added, except the `needless` ones,

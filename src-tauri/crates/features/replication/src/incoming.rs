@@ -37,20 +37,20 @@ const ASK_AGAIN_BYTES_MIN: u64 = 1 << 20;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Source {
     Device(DeviceId),
-    Bucket,
-    /// The bucket that this device was restored from, if the household uses another one.
+    Backup,
+    /// The backup that this device was restored from, if the household uses another one.
     Origin,
 }
 
 /// The sources to ask for the original of `photo`, the most promising first.
 pub(crate) fn sources(replication: &Replication, photo: &PhotoFile) -> Vec<Source> {
     let devices = within_reach(replication, Some(photo.added_by)).into_iter();
-    let origin = replication.copies().backup_place.origin_address();
+    let origin = replication.copies().known_backup.origin_address();
     let is_another =
-        origin.is_some() && origin != replication.copies().backup_place.address().as_deref();
+        origin.is_some() && origin != replication.copies().known_backup.address().as_deref();
     devices
         .map(Source::Device)
-        .chain([Source::Bucket])
+        .chain([Source::Backup])
         .chain(is_another.then_some(Source::Origin))
         .collect()
 }
@@ -182,7 +182,7 @@ impl Incoming {
                 Err(error) => {
                     tracing::warn!(id = %self.id, ?source, %error, "an original cannot be downloaded");
                     self.failure = Some(error.to_string());
-                    if let Source::Bucket | Source::Origin = source {
+                    if let Source::Backup | Source::Origin = source {
                         trouble = Some(error);
                     }
                 }
@@ -202,7 +202,7 @@ impl Incoming {
                 Source::Device(device) => {
                     ask_device(replication.node(), device, id, size, offset, priority).await
                 }
-                Source::Bucket => replication.backup.fetch(id, size, offset).await,
+                Source::Backup => replication.backup.fetch(id, size, offset).await,
                 Source::Origin => replication.backup.fetch_from_origin(id, size, offset).await,
             };
             (source, answer)
@@ -213,13 +213,13 @@ impl Incoming {
     fn missing(&self) -> LibraryError {
         let members = self.replication.node().status().members;
         let added_by = members.into_iter().find(|one| one.id == self.added_by);
-        let link = &*self.replication.copies().backup_place;
+        let link = &*self.replication.copies().known_backup;
         let origin = || link.origin_address().map(str::to_owned);
         LibraryError::OriginalMissing {
             id: self.id,
             added_by: added_by.map(|one| one.name),
             away: out_of_reach(&self.replication),
-            bucket: link.address().or_else(origin),
+            backup: link.address().or_else(origin),
             disk: self.on_disk().map(String::into_boxed_str),
         }
     }
@@ -234,11 +234,11 @@ impl Incoming {
             .snapshot()
             .ok()?
             .stored(&self.id);
-        let here = self.replication.copies().backup_place.connected_name();
+        let here = self.replication.copies().known_backup.connected_name();
         let asked = here.or_else(|| {
             self.replication
                 .copies()
-                .backup_place
+                .known_backup
                 .origin_name()
                 .map(str::to_owned)
         });

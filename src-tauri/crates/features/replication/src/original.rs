@@ -1,5 +1,5 @@
 //! Downloads an original that is missing here, from any reachable device that holds it or from the
-//! bucket.
+//! backup.
 //!
 //! The bytes are hashed as they arrive, and stored only if the hash matches the original's id.
 //!
@@ -103,8 +103,8 @@ async fn fetch_as(claim: &Claim, photo: &PhotoFile) -> Result<()> {
 fn request_check(replication: &Replication, id: FileHash, givers: &[Source]) {
     for giver in givers {
         match *giver {
-            Source::Bucket => replication.copies().suspects.bucket(id),
-            // The household does not rely on this bucket.
+            Source::Backup => replication.copies().suspects.backup(id),
+            // The household does not rely on this backup.
             Source::Origin => {}
             Source::Device(device) => {
                 let here = replication.clone();

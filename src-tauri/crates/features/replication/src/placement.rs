@@ -4,7 +4,7 @@
 //! An original is deleted only if another copy is known. Two devices that delete at the same time
 //! must not rely on each other, so this takes two steps. First the device writes to the ledger that
 //! it drops the original. Each such entry is judged at its place in the chain. It has no effect if
-//! no other member and no bucket is known to hold the original (`catalog/replay/originals.rs`). If
+//! no other member and no backup is known to hold the original (`catalog/replay/originals.rs`). If
 //! several devices drop the last copies at once, the first one in the chain's order succeeds; the
 //! next one does not, and still counts as a holder. Then the device waits until everything it has
 //! written is decided and replayed, and deletes the originals that it no longer counts as a holder

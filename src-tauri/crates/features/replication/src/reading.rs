@@ -21,10 +21,10 @@ use crate::attempt::held_back;
 use crate::{Replication, original, repair};
 
 /// Streams an original, or the part in `range`. Reads it from the disk, or, if it is missing here,
-/// from another device or the household's bucket, and stores it on this device at the same time.
+/// from another device or the household's backup, and stores it on this device at the same time.
 ///
 /// # Errors
-/// [`LibraryError::OriginalMissing`], or the store or the bucket cannot be read.
+/// [`LibraryError::OriginalMissing`], or the store or the backup cannot be read.
 pub async fn original(
     replication: &Replication,
     photo: &PhotoFile,
@@ -76,7 +76,7 @@ async fn open(
 
 /// A photo's preview as an upright JPEG. If it is missing, it is generated from the original or
 /// downloaded from another device. If neither is possible, the original is downloaded from the
-/// bucket.
+/// backup.
 ///
 /// # Errors
 /// [`LibraryError::PhotoUnknown`]; [`LibraryError::NoPreview`] for files that cannot be displayed;

@@ -23,15 +23,15 @@ use crate::original::find_in_place;
 use crate::records::record;
 use crate::repair::repair_now;
 
-/// Time between the two checks of the bucket's copies.
+/// Time between the two checks of the backup's copies.
 const LOOK_AGAIN: Duration = Duration::from_secs(3);
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Named {
     /// On this device.
     here: BTreeSet<FileHash>,
-    /// In the bucket.
-    bucket: BTreeSet<FileHash>,
+    /// In the backup.
+    backup: BTreeSet<FileHash>,
 }
 
 /// Checks the reported copies.
@@ -72,7 +72,7 @@ impl Worker<Replication> for Repairing {
             &new.here - &open.here
         };
         open.here.extend(new.here);
-        open.bucket.extend(new.bucket);
+        open.backup.extend(new.backup);
         if let Err(error) = open.settle(replication, &to_download).await {
             tracing::warn!(%error, "copies that may be damaged will be checked later");
         }
@@ -85,7 +85,7 @@ impl Worker<Replication> for Repairing {
                 .map_or(first, |(_, pause)| longest.min(pause * 2));
             self.tried = Some((Instant::now(), pause));
         }
-        Ok(if open.here.is_empty() && open.bucket.is_empty() {
+        Ok(if open.here.is_empty() && open.backup.is_empty() {
             Next::Change
         } else {
             Next::Retry
@@ -119,8 +119,8 @@ impl Named {
         to_download: &BTreeSet<FileHash>,
     ) -> Result<()> {
         let here = self.settle_here(replication, to_download).await;
-        let bucket = self.settle_bucket(replication).await;
-        here.and(bucket)
+        let backup = self.settle_backup(replication).await;
+        here.and(backup)
     }
 
     /// Repairs the originals that this device should hold, or records them as lost.
@@ -202,21 +202,21 @@ impl Named {
         Ok(())
     }
 
-    /// Records originals as lost in the bucket if two checks agree.
-    async fn settle_bucket(&mut self, replication: &Replication) -> Result<()> {
-        let Some(address) = replication.copies().backup_place.name() else {
-            self.bucket.clear();
+    /// Records originals as lost in the backup if two checks agree.
+    async fn settle_backup(&mut self, replication: &Replication) -> Result<()> {
+        let Some(address) = replication.copies().known_backup.name() else {
+            self.backup.clear();
             return Ok(());
         };
         for look in 0..2 {
-            if self.bucket.is_empty() {
-                replication.backup.found_missing(&self.bucket);
+            if self.backup.is_empty() {
+                replication.backup.found_missing(&self.backup);
                 return Ok(());
             }
             if look > 0 {
                 sleep(LOOK_AGAIN).await;
             }
-            for id in self.bucket.clone() {
+            for id in self.backup.clone() {
                 let stored = replication.read(move |view| Ok(view.stored(&id)?)).await?;
                 let stored = stored.iter().any(|(name, _)| *name == address);
                 let known = look_up(replication, id).await?.filter(|_| stored);
@@ -225,21 +225,21 @@ impl Named {
                     None => false,
                 };
                 if !lacks {
-                    self.bucket.remove(&id);
+                    self.backup.remove(&id);
                 }
             }
         }
         // A device that may not write to the ledger shows them in its own status.
-        replication.backup.found_missing(&self.bucket);
-        let same = replication.copies().backup_place.name().as_ref() == Some(&address);
-        if self.bucket.is_empty() || !replication.may_record() || !same {
+        replication.backup.found_missing(&self.backup);
+        let same = replication.copies().known_backup.name().as_ref() == Some(&address);
+        if self.backup.is_empty() || !replication.may_record() || !same {
             return Ok(());
         }
-        let lost: Vec<_> = self.bucket.iter().copied().collect();
+        let lost: Vec<_> = self.backup.iter().copied().collect();
         record_lost(replication, &lost, Some(address)).await?;
         replication.backup.request_check();
-        self.bucket.clear();
-        replication.backup.found_missing(&self.bucket);
+        self.backup.clear();
+        replication.backup.found_missing(&self.backup);
         Ok(())
     }
 }
@@ -268,19 +268,19 @@ pub(crate) async fn is_whole(replication: &Replication, photo: &PhotoFile) -> Re
     replication.tasks().blocking(inspect).await
 }
 
-/// Records which originals are lost on this device, or in the bucket with this address.
+/// Records which originals are lost on this device, or in the backup with this address.
 async fn record_lost(
     replication: &Replication,
     lost: &[FileHash],
-    bucket: Option<String>,
+    backup: Option<String>,
 ) -> Result<()> {
     for part in lost.chunks(PHOTOS_PER_PAYLOAD) {
         let edit = LibraryEdit::Lost {
             originals: part.to_vec(),
-            bucket: bucket.clone(),
+            backup: backup.clone(),
         };
         send(replication, vec![edit.encode()]).await?;
-        let place = bucket.as_deref().unwrap_or("this device");
+        let place = backup.as_deref().unwrap_or("this device");
         tracing::error!(
             count = part.len(),
             place,

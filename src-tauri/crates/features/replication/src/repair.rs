@@ -1,5 +1,5 @@
 //! Detects damaged originals when they are read, and downloads them again from another device or
-//! the bucket.
+//! the backup.
 
 use std::io;
 

@@ -1,6 +1,6 @@
 //! Checks in the background that everything on this device is still intact: every original by its
 //! hash, every preview by its checksum, and every block by reading it. Damaged or missing files are
-//! reported, and repaired from another device or the bucket.
+//! reported, and repaired from another device or the backup.
 //!
 //! A full check is called a pass. It continues after a restart of the program. At its end, the
 //! device records in the ledger, in one edit, which originals it holds. So all devices know how

@@ -380,7 +380,7 @@ impl LedgerStatus {
                 repaired: status.scrub.repaired,
                 missing: status.scrub.missing,
             },
-            bucket: status.bucket.clone().map(Into::into),
+            bucket: status.backup.clone().map(Into::into),
             feature_level: status.features.level.0,
             newer_edits: status.features.newer_edits,
             needs_update: status.features.need_update(),

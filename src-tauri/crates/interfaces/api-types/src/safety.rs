@@ -3,7 +3,7 @@
 use kinfolio_library::backup::setup::{address_of, disk_id};
 use kinfolio_library::backup::{LateChanges, WaitReason};
 use kinfolio_library::ledger::Overdue;
-use kinfolio_library::safety::{Absent, Place, SafetyCounts};
+use kinfolio_library::safety::{Absent, CopyLocation, SafetyCounts};
 use serde::{Deserialize, Serialize};
 
 use super::moment;
@@ -80,12 +80,12 @@ pub struct OverdueBody {
 impl From<Absent> for AbsentBody {
     fn from(absent: Absent) -> Self {
         let (kind, id, name) = match absent.place {
-            Place::Device(id, name) => (PlaceKind::Device, Some(id.to_string()), name),
-            Place::Backup(name) if name.starts_with("file:") => {
+            CopyLocation::Device(id, name) => (PlaceKind::Device, Some(id.to_string()), name),
+            CopyLocation::Backup(name) if name.starts_with("file:") => {
                 let id = disk_id(&name).to_owned();
                 (PlaceKind::Disk, Some(id), address_of(&name).to_owned())
             }
-            Place::Backup(name) => (PlaceKind::Cloud, None, name),
+            CopyLocation::Backup(name) => (PlaceKind::Cloud, None, name),
         };
         Self {
             kind,

@@ -159,7 +159,7 @@ impl BucketBody {
     /// Whether it is a cloud, and no folder.
     pub fn is_cloud(&self) -> bool {
         let scheme = self
-            .bucket
+            .backup
             .as_deref()
             .and_then(|address| address.split_once("://"));
         scheme.is_some_and(|(scheme, _)| scheme != "file")
@@ -169,7 +169,7 @@ impl BucketBody {
 impl From<Status> for BucketBody {
     fn from(status: Status) -> Self {
         Self {
-            bucket: status.bucket,
+            bucket: status.backup,
             encrypted: status.encrypted,
             votes: status.votes,
             trouble: status.trouble.as_ref().map(ToString::to_string),

@@ -101,9 +101,9 @@ pub(crate) async fn collect(library: &Library) -> Result<Vec<Metric>, LibraryErr
     all.flag(
         "bucket_configured",
         "Whether the household has a backup.",
-        status.bucket.is_some(),
+        status.backup.is_some(),
     );
-    if let Some(status) = &status.bucket {
+    if let Some(status) = &status.backup {
         bucket_metrics(&mut all, status);
     }
     Ok(all.0)
@@ -182,7 +182,7 @@ fn process_metrics(all: &mut Metrics) {
 fn bucket_metrics(all: &mut Metrics, status: &backup::Status) {
     let label = |text: &Option<String>| text.clone().unwrap_or_default();
     let trouble = status.trouble.as_ref().map(ToString::to_string);
-    let labels = vec![("bucket", label(&status.bucket)), ("trouble", label(&trouble))];
+    let labels = vec![("bucket", label(&status.backup)), ("trouble", label(&trouble))];
     let up = vec![(labels, status.trouble.is_none().into())];
     all.labelled("bucket_up", "Whether nothing is known to be wrong with the bucket.", up);
     all.count("bucket_originals_waiting", "Originals that the bucket is not known to hold.", status.waiting);

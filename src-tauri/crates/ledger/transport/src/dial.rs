@@ -13,7 +13,7 @@ use tonic::{Code, Status, Streaming};
 use crate::address::Address;
 use crate::http2::{self, Caller, HANDSHAKE_TIME_MAX};
 use crate::link::{self, FRAME_READ_BYTES_MAX, LinkEvent, REMOVED, RejectReason};
-use crate::outbox::{DownReason, Link, LinkSender};
+use crate::outbox::{DownReason, LinkSender, LinkState};
 use crate::proto::Frame;
 use crate::proto::peer_client::PeerClient;
 use crate::tls::{Alpn, Identity, IdentityError};
@@ -233,7 +233,7 @@ impl Target {
     }
 
     async fn open(&self, addr: SocketAddr, caller: Caller) -> Result<Opened, DialError> {
-        let (link, sender, outbound) = Link::open(self.device, Some(addr));
+        let (link, sender, outbound) = LinkState::open(self.device, Some(addr));
         let mut client = PeerClient::with_origin(caller, http2::origin())
             .max_decoding_message_size(FRAME_READ_BYTES_MAX);
         let inbound = tokio::time::timeout(HANDSHAKE_TIME_MAX, client.link(outbound))
@@ -288,7 +288,7 @@ impl Target {
 
 /// A link that is up and was not reported yet.
 struct Opened {
-    link: Arc<Link>,
+    link: Arc<LinkState>,
     sender: LinkSender,
     inbound: Streaming<Frame>,
 }

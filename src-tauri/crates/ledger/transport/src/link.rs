@@ -15,7 +15,7 @@ use crate::convert::{DecodeError, MESSAGE_BYTES_MAX};
 use crate::dial::DialError;
 use crate::in_transit::LARGE_BYTES;
 use crate::message::PeerMessage;
-use crate::outbox::{DownReason, Link, LinkSender};
+use crate::outbox::{DownReason, LinkSender, LinkState};
 use crate::proto::Frame;
 
 /// Maximum number of unreadable messages before a link is closed. A few may come from a newer
@@ -115,7 +115,7 @@ pub enum RejectReason {
 
 /// Reports a link to the node from its beginning to its end.
 pub(crate) async fn run(
-    link: Arc<Link>,
+    link: Arc<LinkState>,
     sender: LinkSender,
     mut inbound: Streaming<Frame>,
     events: mpsc::Sender<LinkEvent>,
@@ -149,7 +149,7 @@ pub(crate) async fn run(
 }
 
 async fn receive(
-    link: &Link,
+    link: &LinkState,
     inbound: &mut Streaming<Frame>,
     events: &mpsc::Sender<LinkEvent>,
 ) -> DownReason {

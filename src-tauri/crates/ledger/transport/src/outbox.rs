@@ -92,7 +92,7 @@ pub enum DownReason {
 /// Sends to one device over one link. When the last clone is dropped, the link closes.
 #[derive(Clone, Debug)]
 pub struct LinkSender {
-    pub(crate) link: Arc<Link>,
+    pub(crate) link: Arc<LinkState>,
     queue: mpsc::UnboundedSender<Bytes>,
 }
 
@@ -147,7 +147,7 @@ impl LinkSender {
 
 /// State that both directions of a link share.
 #[derive(Debug)]
-pub(crate) struct Link {
+pub(crate) struct LinkState {
     pub(crate) id: LinkId,
     pub(crate) device: DeviceId,
     /// The peer's address, if this side has dialled.
@@ -164,14 +164,14 @@ pub(crate) struct Link {
     closed: CancellationToken,
 }
 
-impl Link {
+impl LinkState {
     /// Creates a link to `device`, and the queue for its writer.
     pub(crate) fn open(
         device: DeviceId,
         dialled: Option<SocketAddr>,
-    ) -> (Arc<Link>, LinkSender, Outbound) {
+    ) -> (Arc<LinkState>, LinkSender, Outbound) {
         static NEXT: AtomicU64 = AtomicU64::new(1);
-        let link = Arc::new(Link {
+        let link = Arc::new(LinkState {
             id: LinkId(NEXT.fetch_add(1, Ordering::Relaxed)),
             device,
             dialled,
@@ -251,7 +251,7 @@ impl Link {
 pub(crate) struct Outbound {
     frames: Coalesce<UnboundedReceiverStream<Bytes>>,
     closed: Pin<Box<WaitForCancellationFutureOwned>>,
-    link: Arc<Link>,
+    link: Arc<LinkState>,
 }
 
 impl Stream for Outbound {

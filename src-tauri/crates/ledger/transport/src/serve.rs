@@ -21,7 +21,7 @@ use tonic::{Request, Response, Status, Streaming};
 use crate::entry::EntryOptions;
 use crate::files::connections::FileConnections;
 use crate::link::{self, LinkEvent, RejectReason};
-use crate::outbox::{DownReason, Link, Outbound};
+use crate::outbox::{DownReason, LinkState, Outbound};
 use crate::pairing::Pairings;
 use crate::proto::Frame;
 use crate::proto::peer_server::Peer;
@@ -148,7 +148,7 @@ impl Peer for PeerService {
         request: Request<Streaming<Frame>>,
     ) -> Result<Response<Self::LinkStream>, Status> {
         let device = self.caller.member()?;
-        let (link, sender, outbound) = Link::open(device, None);
+        let (link, sender, outbound) = LinkState::open(device, None);
         let frames = with_last_word(outbound, link.clone());
         let running = link::run(
             link.clone(),
@@ -176,7 +176,7 @@ impl Peer for PeerService {
 /// The frames of a link, and a last message with the reason for its end.
 fn with_last_word(
     outbound: Outbound,
-    link: Arc<Link>,
+    link: Arc<LinkState>,
 ) -> BoxStream<'static, Result<Frame, Status>> {
     let last = stream::once(async move {
         match link.why() {

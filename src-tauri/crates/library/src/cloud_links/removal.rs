@@ -10,7 +10,7 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use kinfolio_backup::link_files::{LinkFolder, bucket_error};
+use kinfolio_backup::link_files::{LinkFolder, store_error};
 use kinfolio_catalog::View;
 use kinfolio_catalog::cloud_link::{CloudLink, CloudLinkId, Step};
 use kinfolio_core::error::Result;
@@ -137,7 +137,7 @@ async fn expect_right_cloud(folder: &LinkFolder, link: &CloudLink) -> Result<()>
         .host()
         .await
         .is_some_and(|host| host != link.contents.host);
-    if is_elsewhere && folder.is_empty().await.map_err(bucket_error)? {
+    if is_elsewhere && folder.is_empty().await.map_err(store_error)? {
         return Err(CloudLinkError::OtherCloud(link.contents.host.clone()).into());
     }
     Ok(())
@@ -156,7 +156,7 @@ async fn carry_out(library: &Library, due: Due) -> Result<()> {
         Some(_) => folder.delete_all().await,
         None => folder.delete(&file_names(&due.photos)).await,
     };
-    deleted.map_err(bucket_error)?;
+    deleted.map_err(store_error)?;
     if due.may_grow {
         let unrecorded = &library.inner.cloud_links.unrecorded;
         unrecorded
@@ -165,7 +165,7 @@ async fn carry_out(library: &Library, due: Due) -> Result<()> {
     } else if due.end.is_some() {
         record(library, id, Step::Removed).await?;
         let others = folder.delete_expired_neighbours(now_ms() / 1000).await;
-        others.map_err(bucket_error)?;
+        others.map_err(store_error)?;
     } else {
         record(library, id, Step::FilesRemoved(due.photos)).await?;
     }

@@ -12,7 +12,7 @@ use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use kinfolio_access::Grant;
-use kinfolio_backup::link_files::{BucketError, LinkFolder, bucket_error};
+use kinfolio_backup::link_files::{BackupStoreError, LinkFolder, store_error};
 use kinfolio_catalog::cloud_link::{Contents, Step};
 use kinfolio_catalog::{FileHash, PhotoFile, Precision};
 use kinfolio_core::error::{LibraryError, Result};
@@ -232,19 +232,19 @@ impl Uploader {
             .await
             .map_err(CloudLinkError::Unfit)?;
         let tried = self.publish(TRIAL_PAGE.into()).await;
-        let deleted = self.folder.delete_all().await.map_err(bucket_error);
+        let deleted = self.folder.delete_all().await.map_err(store_error);
         tried.and(deleted)
     }
 
     /// Writes the page, and returns its address once a request without credentials has got it.
     async fn publish(&self, page: Bytes) -> Result<String> {
-        self.folder.put_page(page).await.map_err(bucket_error)?;
+        self.folder.put_page(page).await.map_err(store_error)?;
         let url = self
             .folder
             .sign_page(self.time_left())
             .await
             .map_err(CloudLinkError::Unfit)?;
-        match self.folder.try_page(&url).await.map_err(bucket_error)? {
+        match self.folder.try_page(&url).await.map_err(store_error)? {
             Some(obstacle) => Err(CloudLinkError::Unfit(obstacle).into()),
             None => Ok(url.into()),
         }
@@ -338,7 +338,7 @@ impl Uploader {
                     let entry = json!({ "position": position, "kind": kind, "width": width, "height": height });
                     uploaded = Some(Uploaded { position, entry });
                 }
-                Err(Failure::Cloud(error)) => return Err(bucket_error(error)),
+                Err(Failure::Cloud(error)) => return Err(store_error(error)),
                 Err(Failure::Photo(reason)) => {
                     tracing::warn!(%id, reason, "a photo is left out of a link");
                 }
@@ -384,7 +384,7 @@ impl Uploader {
             .put(&number.to_string(), self.key.encrypt(number, plain))
             .await
         {
-            Err(BucketError::Source { source, .. }) => Err(Failure::Photo(source.to_string())),
+            Err(BackupStoreError::Source { source, .. }) => Err(Failure::Photo(source.to_string())),
             put => put.map_err(Failure::Cloud),
         }
     }
@@ -436,7 +436,7 @@ impl Uploader {
         self.folder
             .delete(&file_names(&withdrawn))
             .await
-            .map_err(bucket_error)?;
+            .map_err(store_error)?;
         self.status.send_modify(|upload| {
             upload.uploaded -= withdrawn.len() as u64;
             upload.left_out += withdrawn.len() as u64;
@@ -477,7 +477,7 @@ impl Uploader {
 enum Failure {
     /// No copy of it can be made now.
     Photo(String),
-    Cloud(BucketError),
+    Cloud(BackupStoreError),
 }
 
 impl From<LibraryError> for Failure {

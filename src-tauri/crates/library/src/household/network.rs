@@ -143,7 +143,7 @@ pub fn transfers(library: &Library) -> Transfers {
     let traffic = library.core().node().traffic();
     let cloud = kinfolio_backup::status(library.backup()).filter(|backup| {
         backup
-            .bucket
+            .backup
             .as_ref()
             .is_some_and(|at| !at.starts_with("file:"))
     });

@@ -68,8 +68,8 @@ async fn check_time_zone(library: &Library, zone: Option<&str>) -> Result<()> {
 /// # Errors
 /// A value is not valid, a device does not belong to the household, or the ledger cannot write.
 pub async fn change_settings(library: &Library, mut change: SettingsChange) -> Result<CommitState> {
-    if let Some(Some(bucket)) = &mut change.bucket {
-        *bucket = choice::normal_address(bucket)?;
+    if let Some(Some(backup)) = &mut change.backup {
+        *backup = choice::normal_address(backup)?;
     }
     let change = change.checked()?;
     if let Some(zone) = &change.time_zone {
@@ -83,17 +83,17 @@ pub async fn change_settings(library: &Library, mut change: SettingsChange) -> R
     }
     let status = library.core().node().status();
     let other = change
-        .bucket
+        .backup
         .as_ref()
-        .filter(|bucket| **bucket != settings(library.core()).bucket);
+        .filter(|backup| **backup != settings(library.core()).backup);
     if other.is_some() && status.members.iter().any(|one| one.role == Role::Bucket) {
-        return Err(HouseholdError::BucketVotes.into());
+        return Err(HouseholdError::BackupVotes.into());
     }
-    if change.bucket.is_some() || change.bucket_encrypted.is_some() {
+    if change.backup.is_some() || change.backup_encrypted.is_some() {
         let before = settings(library.core());
-        let encrypted = change.bucket_encrypted.unwrap_or(before.bucket_encrypted);
-        if let Some(bucket) = change.bucket.clone().unwrap_or(before.bucket) {
-            check_kind(library.backup(), &bucket, encrypted).await?;
+        let encrypted = change.backup_encrypted.unwrap_or(before.backup_encrypted);
+        if let Some(backup) = change.backup.clone().unwrap_or(before.backup) {
+            check_kind(library.backup(), &backup, encrypted).await?;
         }
     }
     for &device in change.placements.keys() {

@@ -1,4 +1,4 @@
-//! Turns the bucket's vote on and off. The bucket joins and leaves like any other member.
+//! Turns the backup's vote on and off. The backup joins and leaves like any other member.
 
 use kinfolio_backup::prepare_to_vote;
 use kinfolio_core::error::Result;
@@ -9,16 +9,16 @@ use super::{change, remove};
 use crate::Library;
 use crate::error::HouseholdError;
 
-/// Gives the household's bucket a vote, or takes it away. With it, either of two devices can decide
-/// together with the bucket while the other one is offline.
+/// Gives the household's backup a vote, or takes it away. With it, either of two devices can decide
+/// together with the backup while the other one is offline.
 ///
 /// # Errors
-/// No bucket is set, it cannot vote or fails; the reachable devices would have no majority without
+/// No backup is set, it cannot vote or fails; the reachable devices would have no majority without
 /// it; or the ledger cannot write.
-pub async fn set_bucket_voter(library: &Library, votes: bool) -> Result<CommitState> {
+pub async fn set_backup_voter(library: &Library, votes: bool) -> Result<CommitState> {
     match (votes, library.core().node().bucket_voter()) {
         (true, Some(_)) | (false, None) => Ok(CommitState::Committed),
-        (false, Some(bucket)) => remove(library, bucket).await,
+        (false, Some(backup)) => remove(library, backup).await,
         (true, None) => {
             let member = prepare_to_vote(library.backup()).await?;
             let wanted = |status: &Status| {

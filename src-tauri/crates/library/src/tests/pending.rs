@@ -217,18 +217,18 @@ async fn adoption_keeps_the_work_of_a_device_without_its_settings_removals_and_p
         .unwrap();
     add(&two, "again").await;
     let settings = SettingsChange {
-        bucket_encrypted: Some(true),
+        backup_encrypted: Some(true),
         ..SettingsChange::default()
     };
     household::change_settings(&two, settings).await.unwrap();
     household::remove(&two, one.core().device()).await.unwrap();
     carry(&two, &one, Intake::InOrder).await;
-    assert!(photo(&one, purged).purged && !crate::household::settings(one.core()).bucket_encrypted);
+    assert!(photo(&one, purged).purged && !crate::household::settings(one.core()).backup_encrypted);
 
     one.core().node().recover().await.unwrap();
     wait_until_decided(&one).await;
     household::remove(&one, two.core().device()).await.unwrap();
-    assert!(one.core().belongs() && !crate::household::settings(one.core()).bucket_encrypted);
+    assert!(one.core().belongs() && !crate::household::settings(one.core()).backup_encrypted);
     assert!(
         photo(&one, purged).trashed && !photo(&one, purged).purged && !photo(&one, again).trashed
     );

@@ -24,7 +24,7 @@ use bytes::Bytes;
 use kinfolio_messages::Message;
 use kinfolio_metadata::{Adjustments, Position, Taken};
 
-pub use album_place::AlbumPlace;
+pub use album_place::AlbumMembership;
 pub use library_entry::LibraryEntry;
 pub use removed::Removed;
 
@@ -65,7 +65,7 @@ pub struct Described {
     /// How it is rotated and cropped, from such a sidecar.
     pub adjustments: Option<Adjustments>,
     /// How its albums are arranged, from such a sidecar.
-    pub album_places: Vec<AlbumPlace>,
+    pub album_places: Vec<AlbumMembership>,
     /// Why sidecars could not be read, for a photo that is known already.
     pub warnings: Vec<Message>,
     /// The whole XMP sidecar, also if it is damaged, or else the face regions in the file's own XMP; packed as in
@@ -121,7 +121,7 @@ pub struct Account {
     pub camera_model: Option<String>,
     pub(crate) fields: Vec<(String, String)>,
     pub(crate) adjustments: Option<Adjustments>,
-    pub(crate) album_places: Vec<AlbumPlace>,
+    pub(crate) album_places: Vec<AlbumMembership>,
     /// Whether a person corrected `original` in Kinfolio, even if it differs from the camera's only by whole hours.
     pub(crate) is_date_corrected: bool,
     /// What people removed in Kinfolio.

@@ -1,7 +1,7 @@
 //! Locations of originals, as devices have reported them: results of their scrubs, later downloads, dropped
-//! originals, and the content of the bucket.
+//! originals, and the content of the backup.
 
-mod buckets;
+mod backups;
 
 use std::collections::BTreeMap;
 
@@ -34,8 +34,8 @@ pub struct ListedOriginal {
 pub struct RecordedCopies {
     /// On devices.
     pub devices: Vec<(DeviceId, i64)>,
-    /// In buckets, by name.
-    pub buckets: Vec<(String, i64)>,
+    /// In backups, by name.
+    pub backups: Vec<(String, i64)>,
     /// The devices that read it from a person's own folder. Those files are no copies.
     pub in_place: Vec<DeviceId>,
     /// Another version that has its picture and all its parts, is kept somewhere, and is preferred to this one. That is
@@ -51,9 +51,9 @@ impl RecordedCopies {
         self.substitute.is_some() && self.devices.is_empty() && self.in_place.is_empty()
     }
 
-    /// Whether a device, a file in place or a bucket has it.
+    /// Whether a device, a file in place or a backup has it.
     pub fn is_anywhere(&self) -> bool {
-        !(self.devices.is_empty() && self.in_place.is_empty() && self.buckets.is_empty())
+        !(self.devices.is_empty() && self.in_place.is_empty() && self.backups.is_empty())
     }
 }
 
@@ -81,7 +81,7 @@ pub struct CopyLocations {
     pub purged: bool,
     /// Whether the requested device is known to hold it.
     pub held: bool,
-    /// Whether another member, or the household's bucket, is known to hold it.
+    /// Whether another member, or the household's backup, is known to hold it.
     pub held_elsewhere: bool,
     /// Whether the requested device reads it from a person's own folder.
     pub in_place: bool,
@@ -89,7 +89,7 @@ pub struct CopyLocations {
     pub is_needless: bool,
 }
 
-/// Originals that were purged at one height and may still be in a bucket.
+/// Originals that were purged at one height and may still be in a backup.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Leftovers {
     /// The height of the purge.
@@ -160,7 +160,7 @@ where
     ) -> Result<RecordedCopies, CatalogError> {
         let mut copies = RecordedCopies {
             devices: Vec::new(),
-            buckets: stored_in(&self.stored, id)?,
+            backups: stored_in(&self.stored, id)?,
             in_place: Vec::new(),
             substitute: None,
         };
@@ -179,51 +179,51 @@ where
         Ok(absent.is_some_and(|is_in_place| is_in_place.value()))
     }
 
-    /// Whether a member other than `device`, or the bucket, is known to hold the original.
+    /// Whether a member other than `device`, or the backup, is known to hold the original.
     pub(super) fn elsewhere(
         &self,
         device: DeviceId,
         id: &FileHash,
         photo: &PhotoRow,
         members: &[DeviceId],
-        bucket: Option<&str>,
+        backup: Option<&str>,
     ) -> Result<bool, CatalogError> {
         let copies = self.of(id, photo, members)?;
         Ok(copies.devices.iter().any(|(other, _)| *other != device)
             || copies
-                .buckets
+                .backups
                 .iter()
-                .any(|(name, _)| Some(name.as_str()) == bucket))
+                .any(|(name, _)| Some(name.as_str()) == backup))
     }
 }
 
-/// The buckets that are known to hold an original, by address, each with the time of its last verification.
+/// The backups that are known to hold an original, by address, each with the time of its last verification.
 pub(super) fn stored_in(
     table: &impl ReadableTable<(Id, &'static str), i64>,
     id: &FileHash,
 ) -> Result<Vec<(String, i64)>, CatalogError> {
-    let mut buckets = Vec::new();
+    let mut backups = Vec::new();
     for row in table.range((&id.0, "")..)? {
         let (key, verified_ms) = row?;
-        let (found, bucket) = key.value();
+        let (found, backup) = key.value();
         if *found != id.0 {
             break;
         }
-        buckets.push((bucket.into_owned(), verified_ms.value()));
+        backups.push((backup.into_owned(), verified_ms.value()));
     }
-    Ok(buckets)
+    Ok(backups)
 }
 
 /// Methods fail only if the file cannot be read.
 impl Snapshot {
-    /// The buckets that hold the photo's original, by address, each with the time when its copy was last verified, in
+    /// The backups that hold the photo's original, by address, each with the time when its copy was last verified, in
     /// Unix milliseconds.
     pub fn stored(&self, id: &FileHash) -> Result<Vec<(String, i64)>, CatalogError> {
         stored_in(&self.transaction.open_table(tables::STORED)?, id)
     }
 
-    /// Number of originals on each of the disks used in rotation at this bucket's address. The first disk has that
-    /// address as its name; the others add `#` and an id. Reads the records of all buckets.
+    /// Number of originals on each of the disks used in rotation at this backup's address. The first disk has that
+    /// address as its name; the others add `#` and an id. Reads the records of all backups.
     pub fn stored_at(&self, address: &str) -> Result<BTreeMap<String, u64>, CatalogError> {
         let mut counts = self.stored_by_backup()?;
         counts.retain(|name, _| {
@@ -238,10 +238,10 @@ impl Snapshot {
         let mut counts = BTreeMap::new();
         for row in self.transaction.open_table(tables::STORED)?.iter()? {
             let key = row?.0;
-            let (_, bucket) = key.value();
-            match counts.get_mut(&*bucket) {
+            let (_, backup) = key.value();
+            match counts.get_mut(&*backup) {
                 Some(count) => *count += 1,
-                None => drop(counts.insert(bucket.into_owned(), 1)),
+                None => drop(counts.insert(backup.into_owned(), 1)),
             }
         }
         Ok(counts)
@@ -258,7 +258,7 @@ impl Snapshot {
         Ok(self.recorded_copies(id, devices)?.devices)
     }
 
-    /// The copies of an original on these devices and in all buckets. There are none if it is unknown or purged.
+    /// The copies of an original on these devices and in all backups. There are none if it is unknown or purged.
     pub fn recorded_copies(
         &self,
         id: &FileHash,
@@ -353,7 +353,7 @@ impl Snapshot {
         Ok(())
     }
 
-    /// The earlier generations of an original that a bucket may still hold.
+    /// The earlier generations of an original that a backup may still hold.
     pub fn earlier_generations(&self, id: &FileHash) -> Result<Vec<Height>, CatalogError> {
         let mut purges = self.purges(id)?;
         purges.insert(0, 0);
@@ -370,7 +370,7 @@ impl Snapshot {
     ) -> Result<Vec<(FileHash, CopyLocations)>, CatalogError> {
         let members = read_members(&self.transaction.open_table(tables::MEMBERS)?)?;
         let settings = household::read_settings(&self.transaction.open_table(tables::SETTINGS)?)?;
-        let bucket = settings.bucket.as_deref();
+        let backup = settings.backup.as_deref();
         let copies = self.copies()?;
         let mut found = Vec::with_capacity(ids.len());
         for id in ids {
@@ -383,7 +383,7 @@ impl Snapshot {
                 added_ms: photo.added_ms,
                 purged: photo.purged.is_some(),
                 held: copies.on(device, id, &photo)?.is_some(),
-                held_elsewhere: copies.elsewhere(device, id, &photo, &members, bucket)?,
+                held_elsewhere: copies.elsewhere(device, id, &photo, &members, backup)?,
                 in_place: copies.is_in_place(device, id)?,
                 is_needless: self.is_needless(id)?,
             };

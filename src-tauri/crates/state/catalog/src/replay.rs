@@ -174,24 +174,24 @@ impl<'t> Replay<'t> {
                 self.state.put_verified(device, &found)
             }
             LibraryEdit::Stored {
-                bucket,
+                backup,
                 originals,
                 generation,
                 verified_ms,
-            } => self.stored(place, &bucket, &originals, generation, verified_ms),
+            } => self.stored(place, &backup, &originals, generation, verified_ms),
             LibraryEdit::Deleted {
-                bucket,
+                backup,
                 originals,
                 generation,
                 seen,
-            } => self.deleted(place, &bucket, &originals, generation, seen),
+            } => self.deleted(place, &backup, &originals, generation, seen),
             LibraryEdit::Kept {
                 held,
                 dropped,
                 verified_ms,
             } => self.kept(place, &held, &dropped, verified_ms),
-            LibraryEdit::Lost { originals, bucket } => {
-                self.lost(place, &originals, bucket.as_deref())
+            LibraryEdit::Lost { originals, backup } => {
+                self.lost(place, &originals, backup.as_deref())
             }
             LibraryEdit::InPlace { originals } => self.in_place(place, &originals),
             LibraryEdit::Purged { photos } => self.purge(place, &photos),

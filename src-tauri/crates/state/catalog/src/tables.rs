@@ -57,9 +57,9 @@ pub(super) const CHANGED: TableDefinition<(u64, Id), ()> = table!("changed");
 pub(super) const OUTDATED: TableDefinition<Id, ()> = table!("outdated");
 /// (Device that added it, photo): photos whose pictures are not decoded yet, without purged ones.
 pub(super) const UNDRAWN: TableDefinition<(Device, Id), ()> = table!("undrawn");
-/// (Photo, bucket's address) → when the bucket's copy of its original was last verified, in Unix milliseconds.
+/// (Photo, backup's address) → when the backup's copy of its original was last verified, in Unix milliseconds.
 pub(super) const STORED: TableDefinition<(Id, &str), i64> = table!("stored");
-/// (Bucket's address, photo, its generation) → the height since which the bucket may still hold a purged original.
+/// (Backup's address, photo, its generation) → the height since which the backup may still hold a purged original.
 pub(super) const LEFTOVERS: TableDefinition<(&str, Id, u64), u64> = table!("leftovers");
 /// (Device, first block) → the last block of a range whose originals the device has hashed, and when, in Unix
 /// milliseconds.
@@ -71,7 +71,7 @@ pub(super) const ABSENT: TableDefinition<(Device, Id), bool> = table!("absent");
 pub(super) const HELD: TableDefinition<(Device, Id), i64> = table!("held");
 /// (Height of the purge, photo).
 pub(super) const PURGED: TableDefinition<(u64, Id), ()> = table!("purged");
-/// (Photo, bucket's address) → how often the bucket's copy of its original was reported missing or damaged.
+/// (Photo, backup's address) → how often the backup's copy of its original was reported missing or damaged.
 pub(super) const LOSSES: TableDefinition<(Id, &str), u64> = table!("losses");
 /// [`SETTINGS_KEY`] → [`kinfolio_edits::settings::Settings`], absent while all have their defaults; [`LEVELS_KEY`] →
 /// [`kinfolio_edits::level::Levels`]; [`WRITERS_KEY`] → the last writer of each setting; [`ALBUMS_KEY`] →

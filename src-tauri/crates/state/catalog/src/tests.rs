@@ -464,8 +464,8 @@ fn the_catalogue_tracks_which_device_holds_each_original_and_since_when() {
 
 #[test]
 fn the_catalogue_tracks_which_bucket_holds_each_original_and_since_when() {
-    let stored = |bucket: &str, originals: &[FileHash], verified_ms| LibraryEdit::Stored {
-        bucket: bucket.to_owned(),
+    let stored = |backup: &str, originals: &[FileHash], verified_ms| LibraryEdit::Stored {
+        backup: backup.to_owned(),
         originals: originals.to_vec(),
         generation: 0,
         verified_ms,
@@ -491,9 +491,9 @@ fn the_catalogue_tracks_which_bucket_holds_each_original_and_since_when() {
     check(1, &[("s3://a", 5)]);
     check(2, &[("az://b", 6), ("s3://a", 7)]);
     check(3, &[]);
-    let missing = |bucket: &str| -> Vec<FileHash> {
+    let missing = |backup: &str| -> Vec<FileHash> {
         let ids = [id(1), id(2), id(3)];
-        let missing = snapshot.not_stored(bucket, &ids).unwrap();
+        let missing = snapshot.not_stored(backup, &ids).unwrap();
         missing.into_iter().map(|(id, _)| id).collect()
     };
     assert_eq!(missing("s3://a"), [id(3)]);

@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 use tokio::sync::watch;
 
-use crate::services::BackupPlace;
+use crate::services::KnownBackup;
 use copy_counts::CopyCounts;
 use download_progress::DownloadProgress;
 use suspects::SuspectCopies;
@@ -22,7 +22,7 @@ use suspects::SuspectCopies;
 /// What this device knows about the copies of originals, beyond what the ledger records.
 pub struct Copies {
     /// Where the backup is, if there is one.
-    pub backup_place: Arc<dyn BackupPlace>,
+    pub known_backup: Arc<dyn KnownBackup>,
     /// How many originals each place holds, once they are counted.
     pub counts: watch::Sender<Option<CopyCounts>>,
     /// The download progress of the originals that this device keeps.

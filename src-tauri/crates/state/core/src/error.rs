@@ -107,7 +107,7 @@ pub enum LibraryError {
         id: FileHash,
     },
     /// The photo's record is here, but its original is not.
-    #[error("the original of {id} {}", copy_locations(.added_by.as_deref(), .away, .bucket.as_deref(), .disk.as_deref()))]
+    #[error("the original of {id} {}", copy_locations(.added_by.as_deref(), .away, .backup.as_deref(), .disk.as_deref()))]
     OriginalMissing {
         /// The photo.
         id: FileHash,
@@ -115,8 +115,8 @@ pub enum LibraryError {
         added_by: Option<String>,
         /// The names of unreachable devices that may hold it.
         away: Vec<String>,
-        /// The bucket that was checked and does not hold it.
-        bucket: Option<String>,
+        /// The backup that was checked and does not hold it.
+        backup: Option<String>,
         /// The name of a disconnected backup that holds it.
         disk: Option<Box<str>>,
     },
@@ -226,7 +226,7 @@ pub enum LibraryError {
         /// Why it cannot be updated.
         why: String,
     },
-    /// The checkpoint from another device or the bucket does not match the ledger.
+    /// The checkpoint from another device or the backup does not match the ledger.
     #[error(
         "the catalogue that this device received does not match the ledger (block {height}): start Kinfolio again to rebuild it"
     )]

@@ -19,7 +19,7 @@ use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
 use crate::error::{LibraryError, Result};
-use crate::services::BackupPlace;
+use crate::services::KnownBackup;
 use checkpoint::CheckpointVerification;
 use progress::Followed;
 
@@ -73,14 +73,14 @@ impl Projection {
     }
 
     /// Loads the household's settings from the catalogue.
-    pub fn follow_settings(&self, backup: &dyn BackupPlace) -> Result<()> {
+    pub fn follow_settings(&self, backup: &dyn KnownBackup) -> Result<()> {
         let view = self.view();
         // A backup that was set up here is used at once. It is needed most when there is no majority.
         let mut settings = view.snapshot().settings()?;
         let pending = view.settings()?;
-        (settings.bucket, settings.bucket_encrypted) = match backup.restored_from() {
+        (settings.backup, settings.backup_encrypted) = match backup.restored_from() {
             Some((address, is_encrypted)) => (Some(address), is_encrypted),
-            None => (pending.bucket, pending.bucket_encrypted),
+            None => (pending.backup, pending.backup_encrypted),
         };
         let agreed = &self.settings;
         agreed.send_if_modified(|before| std::mem::replace(before, settings.clone()) != settings);

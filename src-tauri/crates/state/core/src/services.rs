@@ -20,7 +20,7 @@ use crate::error::Result;
 pub type ByteStream = BoxStream<'static, io::Result<Bytes>>;
 
 /// Where the backup is, as far as that is known without a request to it.
-pub trait BackupPlace: Send + Sync {
+pub trait KnownBackup: Send + Sync {
     /// Its name in the ledger: its address, and if disks alternate there, also the id of the last one seen.
     fn name(&self) -> Option<String> {
         None
@@ -72,7 +72,7 @@ pub trait BackupPlace: Send + Sync {
         false
     }
 
-    /// Changes whenever an answer of [`BackupPlace::is_archived`] does.
+    /// Changes whenever an answer of [`KnownBackup::is_archived`] does.
     fn archive_revision(&self) -> u64 {
         0
     }
@@ -133,7 +133,7 @@ impl RestoreMode {
 /// The place of a library that is opened without the backup feature.
 pub(crate) struct NoBackup;
 
-impl BackupPlace for NoBackup {}
+impl KnownBackup for NoBackup {}
 
 /// What is at the backup's address.
 #[derive(Clone, Debug, PartialEq, Eq)]

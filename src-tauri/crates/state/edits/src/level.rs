@@ -171,7 +171,7 @@ impl Levels {
         self.voters = BTreeSet::from([epoch.device().0]);
     }
 
-    /// The bucket also votes, but reads no records.
+    /// The backup also votes, but reads no records.
     fn set_role(&mut self, device: DeviceId, role: Role) {
         match role {
             Role::Voter => self.voters.insert(device.0),

@@ -85,10 +85,10 @@ pub enum LibraryEdit {
     /// A label is renamed, merged with another, or removed from all photos. If another device still uses the old name
     /// without knowing of this edit, the new name applies.
     LabelMoved(LabelRename),
-    /// Originals were uploaded to a bucket, read back and verified.
+    /// Originals were uploaded to a backup, read back and verified.
     Stored {
-        /// The bucket's address.
-        bucket: String,
+        /// The backup's address.
+        backup: String,
         /// Which originals.
         originals: Vec<FileHash>,
         /// Their generation: 0, or the height at which they were purged before they were added again.
@@ -96,10 +96,10 @@ pub enum LibraryEdit {
         /// When the last of them was verified, in Unix milliseconds.
         verified_ms: i64,
     },
-    /// Purged originals were deleted from a bucket.
+    /// Purged originals were deleted from a backup.
     Deleted {
-        /// The bucket's address.
-        bucket: String,
+        /// The backup's address.
+        backup: String,
         /// Which originals.
         originals: Vec<FileHash>,
         /// Their generation, as in [`LibraryEdit::Stored`].
@@ -134,8 +134,8 @@ pub enum LibraryEdit {
     Lost {
         /// The originals.
         originals: Vec<FileHash>,
-        /// The address of the bucket without these copies; `None`: the author has lost its own.
-        bucket: Option<String>,
+        /// The address of the backup without these copies; `None`: the author has lost its own.
+        backup: Option<String>,
     },
     /// The author reads originals from a person's own folders. These files are no copies, but the originals are not
     /// lost either. [`LibraryEdit::Lost`] ends that. Write it with [`LibraryEdit::left_in_place`].
@@ -218,7 +218,7 @@ impl LibraryEdit {
         let originals = originals.to_vec();
         let lost = Self::Lost {
             originals: originals.clone(),
-            bucket: None,
+            backup: None,
         };
         [lost.encode(), Self::InPlace { originals }.encode()]
     }

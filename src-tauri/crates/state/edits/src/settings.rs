@@ -24,8 +24,8 @@ pub use conflicts::{Setting, SettingConflict};
 pub use placement::{ParsePlacementError, Placement};
 pub use tokens::{NamedToken, Scope, TOKENS_MAX, TokenChanges, TokenHash, is_token_name};
 
-/// Maximum length of a bucket's address in bytes.
-pub const BUCKET_BYTES_MAX: usize = 100;
+/// Maximum length of a backup's address in bytes.
+pub const BACKUP_ADDRESS_BYTES_MAX: usize = 100;
 
 /// Default number of days that count as recent.
 pub const RECENT_DAYS: u32 = 90;
@@ -44,10 +44,12 @@ const ADDRESS_BYTES_MAX: usize = 300;
 /// The household's settings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settings {
-    /// The bucket's address, without secrets; `None` if there is no bucket.
-    pub bucket: Option<String>,
-    /// Whether files in the bucket are to be encrypted.
-    pub bucket_encrypted: bool,
+    /// The backup's address, without secrets; `None` if there is no backup.
+    #[serde(rename = "bucket")]
+    pub backup: Option<String>,
+    /// Whether files in the backup are to be encrypted.
+    #[serde(rename = "bucket_encrypted")]
+    pub backup_encrypted: bool,
     /// How often a device checks all its originals.
     pub scrub_every: Span,
     /// How long a voter can be offline before it stops counting towards the quorum; `None`: forever.
@@ -77,8 +79,8 @@ pub struct Settings {
 impl Default for Settings {
     fn default() -> Settings {
         Settings {
-            bucket: None,
-            bucket_encrypted: false,
+            backup: None,
+            backup_encrypted: false,
             scrub_every: Span::days(30),
             prune_after: Some(Span::days(30)),
             time_zone: None,
@@ -103,11 +105,11 @@ impl Settings {
 
     /// Applies a change.
     pub fn apply(&mut self, change: SettingsChange) {
-        if let Some(bucket) = change.bucket {
-            self.bucket = bucket;
+        if let Some(backup) = change.backup {
+            self.backup = backup;
         }
-        if let Some(encrypted) = change.bucket_encrypted {
-            self.bucket_encrypted = encrypted;
+        if let Some(encrypted) = change.backup_encrypted {
+            self.backup_encrypted = encrypted;
         }
         if let Some(scrub_every) = change.scrub_every {
             self.scrub_every = scrub_every;
@@ -142,9 +144,9 @@ impl Settings {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SettingsChange {
     /// [`Settings::bucket`]
-    pub bucket: Option<Option<String>>,
+    pub backup: Option<Option<String>>,
     /// [`Settings::bucket_encrypted`]
-    pub bucket_encrypted: Option<bool>,
+    pub backup_encrypted: Option<bool>,
     /// [`Settings::scrub_every`]
     pub scrub_every: Option<Span>,
     /// [`Settings::prune_after`]
@@ -197,10 +199,11 @@ impl SettingsChange {
         if self == SettingsChange::default() {
             return Err(SettingsError::Nothing);
         }
-        if let Some(Some(bucket)) = &self.bucket {
+        if let Some(Some(backup)) = &self.backup {
             let odd = |c: char| c.is_control() || matches!(c, '?' | '@' | '#');
-            if bucket.is_empty() || bucket.len() > BUCKET_BYTES_MAX || bucket.contains(odd) {
-                return Err(SettingsError::Bucket);
+            if backup.is_empty() || backup.len() > BACKUP_ADDRESS_BYTES_MAX || backup.contains(odd)
+            {
+                return Err(SettingsError::Backup);
             }
         }
         match self.scrub_every {
@@ -303,11 +306,11 @@ mod tests {
 
     #[test]
     fn invalid_settings_are_rejected_with_a_reason() {
-        let bucket = |bucket: &str| SettingsChange {
-            bucket: Some(Some(bucket.to_owned())),
+        let backup = |backup: &str| SettingsChange {
+            backup: Some(Some(backup.to_owned())),
             ..SettingsChange::default()
         };
-        assert!(bucket("s3://photos/home").checked().is_ok());
+        assert!(backup("s3://photos/home").checked().is_ok());
         for bad in [
             "",
             "s3://key@photos",
@@ -315,7 +318,7 @@ mod tests {
             "s3://a\nb",
             &"x".repeat(101),
         ] {
-            assert_eq!(bucket(bad).checked(), Err(SettingsError::Bucket), "{bad:?}");
+            assert_eq!(backup(bad).checked(), Err(SettingsError::Backup), "{bad:?}");
         }
         let often = SettingsChange {
             scrub_every: Some(Span::seconds(5)),

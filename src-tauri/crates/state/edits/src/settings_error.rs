@@ -10,9 +10,9 @@ pub enum SettingsError {
     /// The change is empty.
     #[error("the change is empty: give at least one setting")]
     Nothing,
-    /// A bucket's address is invalid.
+    /// A backup's address is invalid.
     #[error("the backup's address is empty, too long or contains a `?`, `@` or `#`: correct it")]
-    Bucket,
+    Backup,
     /// A duration is zero or too long.
     #[error(
         "{0} seconds is not a valid duration for a setting: it must be between a second and ten years"

@@ -68,7 +68,7 @@ pub(super) struct Past {
 }
 
 /// Where a batch was found.
-pub(super) struct Place {
+pub(super) struct BatchPosition {
     /// The name of its branch or bundle.
     pub(super) source: String,
     /// The last block that its branch shares with the own chain.
@@ -185,7 +185,7 @@ impl<'a> Adopter<'a> {
         &mut self,
         findings: &mut Findings,
         past: &mut Past,
-        place: &Place,
+        place: &BatchPosition,
         (batch, known): (&Batch, Known),
     ) -> Result<bool> {
         let summary = Summary::of(batch);
@@ -271,7 +271,7 @@ impl<'a> Adopter<'a> {
         &mut self,
         source: Source,
         range: EditRange,
-        place: &Place,
+        place: &BatchPosition,
         payloads: Vec<Bytes>,
     ) -> Result<()> {
         // The history that is being restored has passed the gates of its own devices.
@@ -363,7 +363,7 @@ impl Findings {
     fn note_waiting(
         &mut self,
         (device, reason): (DeviceId, WaitReason),
-        place: &Place,
+        place: &BatchPosition,
         range: EditRange,
         parts: &[Divided],
     ) {

@@ -1,13 +1,13 @@
-//! The branches in a bucket, seen from one chain: which of their blocks it lacks.
+//! The branches in a backup, seen from one chain: which of their blocks it lacks.
 
 use kinfolio_node::{EpochId, Height};
 
 use crate::{Entries, Entry, Part, What};
 
-/// A branch in the bucket.
+/// A branch in the backup.
 #[derive(Clone, Debug)]
 pub struct Line {
-    /// Its place in the bucket.
+    /// Its place in the backup.
     pub part: Part,
     /// The branch that it leaves.
     pub before: Option<EpochId>,
@@ -22,7 +22,7 @@ pub struct Line {
 }
 
 /// All branches of the household whose first epoch is `first`, each after the one that it leaves. The own chain has
-/// these parts up to `tip`. Without parts it shares nothing with the bucket, so any household counts.
+/// these parts up to `tip`. Without parts it shares nothing with the backup, so any household counts.
 pub(super) fn all(entries: &Entries, first: EpochId, own: &[Part], tip: Height) -> Vec<Line> {
     let is_ours = |household: &str| own.is_empty() || household == first.to_string();
     let epochs = entries.all.iter().filter(|one| is_ours(&one.household));
@@ -75,7 +75,7 @@ pub(super) fn all(entries: &Entries, first: EpochId, own: &[Part], tip: Height) 
 }
 
 impl Line {
-    /// Whether a device that was restored from the bucket started it.
+    /// Whether a device that was restored from the backup started it.
     pub fn is_restored(&self) -> bool {
         let what = self.entry.as_ref().map(|entry| &entry.what);
         matches!(what, Some(What::EpochStart { restored: true, .. }))

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
-use kinfolio_backup_store::{Bucket, BucketError, BundleFile};
+use kinfolio_backup_store::{BackupStore, BackupStoreError, BundleFile};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_node::{
@@ -11,19 +11,19 @@ use kinfolio_node::{
     Signed,
 };
 
-use super::adopting::{Adopter, Findings, Past, Place};
+use super::adopting::{Adopter, BatchPosition, Findings, Past};
 use super::lines::{self, Line};
-use crate::bucket_error;
 use crate::segments::{self, following, intact};
+use crate::store_error;
 use crate::{Entries, Part, confirmed};
 
 /// Blocks of the own chain that are read at a time.
 const BLOCKS_AT_ONCE: usize = 256;
 
-/// What was read of the other branches of one bucket.
+/// What was read of the other branches of one backup.
 #[derive(Default)]
 pub struct Others {
-    /// The bucket and the own branches that this is about.
+    /// The backup and the own branches that this is about.
     pub of: String,
     /// The entries that list the branches.
     pub entries: Entries,
@@ -61,7 +61,7 @@ pub(super) struct Cursor {
 
 /// The own chain.
 pub struct Own<'a> {
-    /// Its parts in the bucket. It has none if the restore founded it.
+    /// Its parts in the backup. It has none if the restore founded it.
     pub parts: &'a [Part],
     /// During a restore: the history that it would be if the backup had no gap.
     pub restored: Option<&'a [Part]>,
@@ -93,22 +93,22 @@ impl Others {
     pub async fn join_all(
         &mut self,
         adopter: &mut Adopter<'_>,
-        bucket: &Bucket,
+        store: &BackupStore,
         own: &Own<'_>,
     ) -> Result<()> {
         let lines = self.lines(adopter.node, own.parts);
-        self.join(adopter, bucket, own, &lines).await
+        self.join(adopter, store, own, &lines).await
     }
 
     /// Adopts the new blocks of these branches.
     pub async fn join(
         &mut self,
         adopter: &mut Adopter<'_>,
-        bucket: &Bucket,
+        store: &BackupStore,
         own: &Own<'_>,
         lines: &[Line],
     ) -> Result<()> {
-        adopter.confirmed = confirmed::directly(bucket, &self.entries.all);
+        adopter.confirmed = confirmed::directly(store, &self.entries.all);
         loop {
             let blocks = block_in_place(|| adopter.node.blocks(self.followed, BLOCKS_AT_ONCE));
             let blocks = blocks.map_err(LibraryError::Node)?;
@@ -123,9 +123,9 @@ impl Others {
             let is_thorough = known.is_none();
             let mut cursor = match known {
                 Some(cursor) => cursor,
-                None => self.begin(bucket, line).await?,
+                None => self.begin(store, line).await?,
             };
-            self.read(adopter, (bucket, own), line, &mut cursor, is_thorough)
+            self.read(adopter, (store, own), line, &mut cursor, is_thorough)
                 .await?;
             self.cursors.insert(line.part.line, cursor);
             adopter.store().await?;
@@ -133,13 +133,13 @@ impl Others {
         Ok(())
     }
 
-    async fn begin(&self, bucket: &Bucket, line: &Line) -> Result<Cursor> {
+    async fn begin(&self, store: &BackupStore, line: &Line) -> Result<Cursor> {
         let next = line.first_other.unwrap_or(line.shared + 1);
         let before = self.cursors.get(&line.before);
         let before = before.filter(|_| line.part.line.is_some());
         Ok(Cursor {
             number: if next > line.part.from {
-                segments::last_where(bucket, &line.part, |first| first.height() <= next).await?
+                segments::last_where(store, &line.part, |first| first.height() <= next).await?
             } else {
                 0
             },
@@ -154,7 +154,7 @@ impl Others {
     async fn read(
         &mut self,
         adopter: &mut Adopter<'_>,
-        (bucket, own): (&Bucket, &Own<'_>),
+        (store, own): (&BackupStore, &Own<'_>),
         line: &Line,
         cursor: &mut Cursor,
         is_thorough: bool,
@@ -163,10 +163,10 @@ impl Others {
         // The first segment since the last intact one.
         let mut bad = None;
         loop {
-            let Some(mut excerpts) = intact(bucket, &line.part, cursor.number, is_thorough).await?
+            let Some(mut excerpts) = intact(store, &line.part, cursor.number, is_thorough).await?
             else {
                 let later = if is_thorough {
-                    following(bucket, &line.part, cursor.number).await?
+                    following(store, &line.part, cursor.number).await?
                 } else {
                     None
                 };
@@ -184,7 +184,7 @@ impl Others {
                     self.gaps.insert((line.part.name(), first_bad), gap);
                     cursor.has_gap = true;
                 }
-                self.take(adopter, (bucket, own), line, cursor, &excerpt)
+                self.take(adopter, (store, own), line, cursor, &excerpt)
                     .await?;
                 bad = None;
             }
@@ -202,7 +202,7 @@ impl Others {
     async fn take(
         &mut self,
         adopter: &mut Adopter<'_>,
-        (bucket, own): (&Bucket, &Own<'_>),
+        (store, own): (&BackupStore, &Own<'_>),
         line: &Line,
         cursor: &mut Cursor,
         excerpt: &Excerpt,
@@ -216,13 +216,13 @@ impl Others {
         for block in blocks {
             let height = block.height();
             let header = block.header();
-            let place = Place {
+            let place = BatchPosition {
                 source: line.part.name(),
                 shared: line.shared,
                 height,
                 epoch: line.epoch,
                 is_restored: restored.is_some_and(|one| one.to.is_none_or(|to| height <= to)),
-                trusts_strangers: own.parts.is_empty() || cursor.has_gap && bucket.is_encrypted(),
+                trusts_strangers: own.parts.is_empty() || cursor.has_gap && store.is_encrypted(),
             };
             self.findings.signers.learn_epoch(block);
             let mut is_signed = true;
@@ -246,14 +246,14 @@ impl Others {
     pub async fn join_bundles(
         &mut self,
         adopter: &mut Adopter<'_>,
-        bucket: &Bucket,
+        store: &BackupStore,
         own: &Own<'_>,
         bundles: &[(EditRange, BundleFile)],
     ) -> Result<()> {
         let lines = self.lines(adopter.node, own.parts);
         for (range, file) in bundles {
             self.examined.insert(*range);
-            let bytes = read_bundle(bucket, file).await?.unwrap_or_default();
+            let bytes = read_bundle(store, file).await?.unwrap_or_default();
             let Ok(Bundle { batches, .. }) = Bundle::decode(&bytes, *range) else {
                 continue;
             };
@@ -267,7 +267,7 @@ impl Others {
                     _ => lines.last().filter(|_| own.parts.is_empty()),
                 };
                 let Some(line) = line else { break };
-                let place = Place {
+                let place = BatchPosition {
                     source: hex::encode(range.to_bytes()),
                     shared: line.shared,
                     height: Height::MAX,
@@ -295,12 +295,12 @@ impl Others {
 }
 
 /// The bytes of a bundle. `None` if it is gone.
-pub async fn read_bundle(bucket: &Bucket, file: &BundleFile) -> Result<Option<Bytes>> {
-    match bucket.bundle(file, BUNDLE_BYTES_MAX as u64).await {
+pub async fn read_bundle(store: &BackupStore, file: &BundleFile) -> Result<Option<Bytes>> {
+    match store.bundle(file, BUNDLE_BYTES_MAX as u64).await {
         Ok(bytes) => Ok(Some(bytes)),
-        Err(BucketError::Missing { .. }) => Ok(None),
+        Err(BackupStoreError::Missing { .. }) => Ok(None),
         // No bundle is empty, so this one is refused as damaged.
-        Err(BucketError::Damaged { .. }) => Ok(Some(Bytes::new())),
-        Err(error) => Err(bucket_error(error)),
+        Err(BackupStoreError::Damaged { .. }) => Ok(Some(Bytes::new())),
+        Err(error) => Err(store_error(error)),
     }
 }

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use url::Url;
 
 use crate::address::Address;
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
 
 /// Parts of the names of variables that say how to talk to a cloud, and not to which account.
 const TUNING: [&str; 4] = [
@@ -28,16 +28,16 @@ pub struct Credentials {
 }
 
 impl Credentials {
-    /// The variables for [`crate::Bucket::open`]. Of `environment` only tuning is kept, so that no token of another
+    /// The variables for [`crate::BackupStore::open`]. Of `environment` only tuning is kept, so that no token of another
     /// account goes to this server, and this key to no other.
     ///
     /// # Errors
-    /// [`BucketError::BadCredentials`].
+    /// [`BackupStoreError::BadCredentials`].
     pub fn variables(
         &self,
         address: &Address,
         environment: impl Iterator<Item = (String, String)>,
-    ) -> Result<Vec<(String, String)>, BucketError> {
+    ) -> Result<Vec<(String, String)>, BackupStoreError> {
         let [account, secret, region] =
             [&self.account, &self.secret, &self.region].map(|text| text.trim());
         // These become parts of host names and headers, and `object_store` panics if they do not fit there.
@@ -49,7 +49,7 @@ impl Credentials {
         };
         let is_key =
             |text: &str| (1..=2048).contains(&text.len()) && !text.contains(char::is_control);
-        let bad = |field| BucketError::BadCredentials { field };
+        let bad = |field| BackupStoreError::BadCredentials { field };
         if !is_key(account) || !account.is_ascii() || address.is_azure() && !is_name(account) {
             return Err(bad("account or key id"));
         }
@@ -108,7 +108,7 @@ fn endpoint(text: &str) -> Option<String> {
 mod tests {
     use super::*;
 
-    fn variables(address: &str, fields: [&str; 4]) -> Result<String, BucketError> {
+    fn variables(address: &str, fields: [&str; 4]) -> Result<String, BackupStoreError> {
         let [account, secret, endpoint, region] = fields.map(str::to_owned);
         let environment = [
             "AWS_SESSION_TOKEN",

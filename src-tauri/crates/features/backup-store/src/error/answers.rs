@@ -1,45 +1,45 @@
 //! What the codes and texts in a cloud's error answers mean.
 
-use super::BucketError;
+use super::BackupStoreError;
 
-impl BucketError {
+impl BackupStoreError {
     /// Some codes stand for several faults. Then the store's text `said` tells them apart.
-    pub(super) fn by_code(bucket: &str, object: &str, code: &str, said: &str) -> Option<Self> {
-        let bucket = bucket.to_owned();
+    pub(super) fn by_code(backup: &str, object: &str, code: &str, said: &str) -> Option<Self> {
+        let backup = backup.to_owned();
         let detail = code.to_owned();
         let lower = said.to_ascii_lowercase();
         let says = |words: &str| lower.contains(words);
         Some(match code {
-            _ if code == "CapExceeded" || is_cap(said) => Self::Capped { bucket },
+            _ if code == "CapExceeded" || is_cap(said) => Self::Capped { backup },
             "PermanentRedirect" | "IllegalLocationConstraintException" | "InvalidRegion" => {
                 let region = region(said);
-                Self::WrongRegion { bucket, region }
+                Self::WrongRegion { backup, region }
             }
             "AuthorizationHeaderMalformed" if says("region") => {
                 let region = region(said);
-                Self::WrongRegion { bucket, region }
+                Self::WrongRegion { backup, region }
             }
-            "RequestTimeTooSkewed" => Self::ClockSkew { bucket },
-            "AuthenticationFailed" if says("request date header") => Self::ClockSkew { bucket },
+            "RequestTimeTooSkewed" => Self::ClockSkew { backup },
+            "AuthenticationFailed" if says("request date header") => Self::ClockSkew { backup },
             "InvalidObjectState" | "BlobArchived" | "BlobBeingRehydrated" => {
                 let object = object.to_owned();
-                Self::Archived { bucket, object }
+                Self::Archived { backup, object }
             }
             "InvalidRequest" if says("object lock") && says("content-md5") => {
-                Self::LockNeedsChecksum { bucket }
+                Self::LockNeedsChecksum { backup }
             }
             "ObjectLocked"
             | "BlobImmutableDueToPolicy"
             | "BlobImmutableDueToLegalHold"
-            | "LeaseIdMissing" => Self::Locked { bucket },
+            | "LeaseIdMissing" => Self::Locked { backup },
             "AccessDenied" | "InvalidRequest" if says("object lock") || says("worm protected") => {
-                Self::Locked { bucket }
+                Self::Locked { backup }
             }
             "NoSuchBucket"
             | "ContainerNotFound"
             | "ResourceNotFound"
             | "InvalidBucketName"
-            | "InvalidResourceName" => Self::NoSuchBucket { bucket },
+            | "InvalidResourceName" => Self::NoSuchBucket { backup },
             "AuthenticationFailed"
             | "AuthorizationFailure"
             | "InvalidAuthenticationInfo"
@@ -51,16 +51,16 @@ impl BucketError {
             | "TokenRefreshRequired"
             | "InvalidClientTokenId"
             | "NoAuthenticationInformation"
-            | "InvalidSecurity" => Self::Credentials { bucket, detail },
+            | "InvalidSecurity" => Self::Credentials { backup, detail },
             "AccessDenied"
             | "AuthorizationPermissionMismatch"
             | "AuthorizationResourceTypeMismatch"
             | "SnapshotsPresent"
             | "InsufficientAccountPermissions"
             | "AccountIsDisabled"
-            | "AllAccessDisabled" => Self::Denied { bucket, detail },
-            "XMinioStorageFull" | "InsufficientStorage" => Self::Full { bucket },
-            _ if code.ends_with("QuotaExceeded") => Self::Full { bucket },
+            | "AllAccessDisabled" => Self::Denied { backup, detail },
+            "XMinioStorageFull" | "InsufficientStorage" => Self::Full { backup },
+            _ if code.ends_with("QuotaExceeded") => Self::Full { backup },
             _ => return None,
         })
     }

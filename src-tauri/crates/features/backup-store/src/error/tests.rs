@@ -5,7 +5,7 @@ use super::*;
 #[test]
 fn store_errors_report_the_code_but_not_the_response_body() {
     let check = |error: object_store::Error, says: &str| {
-        let told = BucketError::of("s3://b", "originals/x", &error).to_string();
+        let told = BackupStoreError::of("s3://b", "originals/x", &error).to_string();
         assert!(told.contains(says) && told.contains("s3://b"), "{told}");
         assert!(!told.contains("hunter2"), "{told}");
     };

@@ -15,8 +15,8 @@ use object_store::{
     PutMode, PutMultipartOptions, PutOptions, PutPayload, PutResult, Result,
 };
 
-use crate::bucket::Bucket;
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
+use crate::store::BackupStore;
 
 /// A store in memory that ignores conditions.
 #[derive(Debug)]
@@ -88,9 +88,9 @@ async fn a_store_that_overwrites_existing_objects_is_detected() {
             store: InMemory::new(),
             forgets,
         };
-        let bucket = Bucket::on(Arc::new(store), "memory");
-        assert_eq!(bucket.is_conditional().await.unwrap(), !overwrites);
-        assert_eq!(bucket.list().count().await, 0);
+        let backup = BackupStore::on(Arc::new(store), "memory");
+        assert_eq!(backup.is_conditional().await.unwrap(), !overwrites);
+        assert_eq!(backup.list().count().await, 0);
     };
     check(|_| false, false).await;
     check(|mode| matches!(mode, PutMode::Create), true).await;
@@ -103,11 +103,11 @@ async fn a_store_without_compare_and_swap_cannot_vote() {
             store: InMemory::new(),
             forgets,
         };
-        let bucket = Bucket::on(Arc::new(store), "memory");
-        let probed = bucket.probe_swap().await;
-        let told = matches!(probed, Err(BucketError::CannotVote { .. }));
+        let backup = BackupStore::on(Arc::new(store), "memory");
+        let probed = backup.probe_swap().await;
+        let told = matches!(probed, Err(BackupStoreError::CannotVote { .. }));
         assert_eq!(told, cannot, "{probed:?}");
-        assert_eq!(bucket.list().count().await, 0);
+        assert_eq!(backup.list().count().await, 0);
     };
     check(|_| false, false).await;
     check(|mode| matches!(mode, PutMode::Create), true).await;

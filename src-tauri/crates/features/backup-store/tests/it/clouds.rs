@@ -12,7 +12,7 @@ use std::time::{Duration, Instant};
 use bytes::Bytes;
 use harness::emulator::{Cloud, Emulator};
 use harness::gateway::{Gateway, Request, refuse_conditions};
-use kinfolio_backup_store::{Bucket, BucketError, Put, Segment};
+use kinfolio_backup_store::{BackupStore, BackupStoreError, Put, Segment};
 
 use crate::conformance::{original, pieces};
 
@@ -22,14 +22,14 @@ const SLOW_LINE: u32 = 125_000;
 const LONG_AGO: &str = "date: Mon, 01 Jan 2001 00:00:00 GMT\r\n";
 
 /// Opens a bucket with variables from `NAME=value NAME=value`. `{}` stands for `server`.
-fn open(url: &str, variables: &str, server: &str) -> Result<Bucket, BucketError> {
+fn open(url: &str, variables: &str, server: &str) -> Result<BackupStore, BackupStoreError> {
     let variables = variables.replace("{}", &format!("http://{server}"));
     let pairs = variables.split(' ').filter_map(|pair| pair.split_once('='));
     let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned()));
-    Bucket::open(&url.parse().unwrap(), pairs)
+    BackupStore::open(&url.parse().unwrap(), pairs)
 }
 
-fn at(cloud: Cloud, gateway: &Gateway) -> Bucket {
+fn at(cloud: Cloud, gateway: &Gateway) -> BackupStore {
     let (url, variables) = match cloud {
         Cloud::S3 => (
             "s3://photos",
@@ -50,14 +50,14 @@ async fn told(
     (status, headers, body): (u16, &'static str, String),
 ) -> String {
     let gateway = Gateway::start(None, move |one| Some(one.answer(status, headers, &body)));
-    let bucket = at(cloud, &gateway);
+    let backup = at(cloud, &gateway);
     let (id, _) = original(10, 1);
     let error = match request {
-        "list" => bucket.reach().await,
-        "read" => bucket.verify_original(id, 10).await,
-        "measure" => bucket.measure_original(id, 10).await,
-        "delete" => bucket.delete_original(id).await,
-        _ => bucket.is_conditional().await.map(drop),
+        "list" => backup.reach().await,
+        "read" => backup.verify_original(id, 10).await,
+        "measure" => backup.measure_original(id, 10).await,
+        "delete" => backup.delete_original(id).await,
+        _ => backup.is_conditional().await.map(drop),
     };
     error.unwrap_err().to_string()
 }
@@ -142,8 +142,8 @@ async fn a_metadata_address_is_asked_only_if_that_is_allowed() {
         );
 
         let allowed = format!("{variables} KINFOLIO_CLOUD_METADATA=1");
-        let bucket = open(url, &allowed, &store.address).unwrap();
-        bucket.contents().await.unwrap_err();
+        let backup = open(url, &allowed, &store.address).unwrap();
+        backup.contents().await.unwrap_err();
         let signed = store.requests()[0]
             .header("authorization")
             .unwrap()
@@ -166,8 +166,8 @@ async fn a_profile_and_the_variables_of_the_azure_cli_reach_their_stores() {
         "HOME={} AWS_PROFILE=family AWS_ALLOW_HTTP=true",
         home.path().display()
     );
-    let bucket = open("s3://photos", &variables, "").unwrap();
-    assert!(bucket.mark().await.unwrap().is_none());
+    let backup = open("s3://photos", &variables, "").unwrap();
+    assert!(backup.mark().await.unwrap().is_none());
     let signed = store.requests()[0]
         .header("authorization")
         .unwrap()
@@ -196,8 +196,8 @@ async fn a_profile_and_the_variables_of_the_azure_cli_reach_their_stores() {
             "AZURE_STORAGE_CONNECTION_STRING=DefaultEndpointsProtocol=http;AccountName={account};AccountKey={key};BlobEndpoint={{}}/{account};"
         ),
     ] {
-        let bucket = open("az://photos", &variables, &azurite.address).unwrap();
-        assert!(bucket.is_conditional().await.unwrap());
+        let backup = open("az://photos", &variables, &azurite.address).unwrap();
+        assert!(backup.is_conditional().await.unwrap());
     }
 }
 
@@ -231,7 +231,7 @@ async fn concurrent_writes_overwrite_nothing_on_a_store_without_conditional_writ
     }
     assert!(!one.create_epoch(0, "late".into()).await.unwrap());
     let refused = one.swap("voter", "1", short, None).await;
-    assert!(matches!(refused, Err(BucketError::CannotVote { .. })));
+    assert!(matches!(refused, Err(BackupStoreError::CannotVote { .. })));
 }
 
 /// Uploads three originals at once over a line of 1 Mbit/s, as a device does. Returns how long it took.
@@ -240,12 +240,12 @@ async fn upload_slowly(length: usize, timeout: Option<&str>) -> Duration {
     let gateway = Gateway::start(Some(&moto), |_| None);
     let mut variables = gateway.variables(&moto);
     variables.extend(timeout.map(|time| ("AWS_READ_TIMEOUT".to_owned(), time.to_owned())));
-    let bucket = Bucket::open(&moto.url("home").parse().unwrap(), variables).unwrap();
+    let backup = BackupStore::open(&moto.url("home").parse().unwrap(), variables).unwrap();
     gateway.limit_uploads(SLOW_LINE);
     let begun = Instant::now();
     let uploads = (1..=3).map(async |seed| {
         let (id, bytes) = original(length, seed);
-        let put = bucket.put_original(id, length as u64, pieces(&bytes)).await;
+        let put = backup.put_original(id, length as u64, pieces(&bytes)).await;
         assert_eq!(put.unwrap(), Put::New);
     });
     futures_util::future::join_all(uploads).await;
@@ -283,10 +283,13 @@ async fn an_upload_that_gets_no_answer_is_given_up() {
     });
     let variables =
         "AWS_ENDPOINT={} AWS_ALLOW_HTTP=true AWS_SKIP_SIGNATURE=true AWS_READ_TIMEOUT=100ms";
-    let bucket = open("s3://photos", variables, &gateway.address).unwrap();
-    let error = bucket
+    let backup = open("s3://photos", variables, &gateway.address).unwrap();
+    let error = backup
         .set_mark(vec![0; 4000].into(), true)
         .await
         .unwrap_err();
-    assert!(matches!(error, BucketError::Unreachable { .. }), "{error}");
+    assert!(
+        matches!(error, BackupStoreError::Unreachable { .. }),
+        "{error}"
+    );
 }

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use futures_util::{Stream, TryStreamExt, stream};
 use harness::emulator::{Cloud, Emulator};
 use kinfolio_backup_store::{
-    Bucket, BucketError, Content, Contents, OriginalId, Put, Segment, Verified,
+    BackupStore, BackupStoreError, Content, Contents, OriginalId, Put, Segment, Verified,
 };
 use sha2::{Digest, Sha256};
 
@@ -18,108 +18,111 @@ const LENGTHS: [usize; 6] = [1, 4096, 8 * MIB, 8 * MIB + 1, 17 * MIB, 17 * MIB +
 
 #[tokio::test]
 async fn memory() {
-    let bucket = Bucket::in_memory();
-    suite(&bucket, true).await;
-    what_is_there_is_listed(&bucket).await;
+    let backup = BackupStore::in_memory();
+    suite(&backup, true).await;
+    what_is_there_is_listed(&backup).await;
 }
 
 #[tokio::test]
 async fn a_folder() {
     let dir = tempfile::tempdir().unwrap();
-    let bucket = folder(dir.path());
-    suite(&bucket, false).await;
-    what_is_there_is_listed(&bucket).await;
+    let backup = folder(dir.path());
+    suite(&backup, false).await;
+    what_is_there_is_listed(&backup).await;
 }
 
 #[tokio::test]
 async fn system_azure() {
     let azurite = Emulator::start(Cloud::Azure);
-    let bucket = emulated(&azurite, "our/home");
-    suite(&bucket, true).await;
-    what_is_there_is_listed(&bucket).await;
-    let bucket = emulated(&azurite, "encrypted").encrypted(&crate::encrypted::key());
-    suite(&bucket, true).await;
+    let backup = emulated(&azurite, "our/home");
+    suite(&backup, true).await;
+    what_is_there_is_listed(&backup).await;
+    let backup = emulated(&azurite, "encrypted").encrypted(&crate::encrypted::key());
+    suite(&backup, true).await;
 }
 
 #[tokio::test]
 async fn system_s3() {
     let moto = Emulator::start(Cloud::S3);
-    let bucket = emulated(&moto, "our/home");
-    suite(&bucket, true).await;
-    what_is_there_is_listed(&bucket).await;
+    let backup = emulated(&moto, "our/home");
+    suite(&backup, true).await;
+    what_is_there_is_listed(&backup).await;
 }
 
 #[tokio::test]
 async fn soak_s3_encrypted() {
     let moto = Emulator::start(Cloud::S3);
-    let bucket = emulated(&moto, "encrypted").encrypted(&crate::encrypted::key());
-    suite(&bucket, true).await;
+    let backup = emulated(&moto, "encrypted").encrypted(&crate::encrypted::key());
+    suite(&backup, true).await;
 }
 
-pub(crate) fn folder(path: &Path) -> Bucket {
+pub(crate) fn folder(path: &Path) -> BackupStore {
     let address = format!("file://{}", path.display());
-    Bucket::open(&address.parse().unwrap(), []).unwrap()
+    BackupStore::open(&address.parse().unwrap(), []).unwrap()
 }
 
-pub(crate) fn emulated(emulator: &Emulator, prefix: &str) -> Bucket {
+pub(crate) fn emulated(emulator: &Emulator, prefix: &str) -> BackupStore {
     let address = emulator.url(prefix).parse().unwrap();
-    Bucket::open(&address, emulator.variables()).unwrap()
+    BackupStore::open(&address, emulator.variables()).unwrap()
 }
 
 /// `swaps`: whether the store supports compare-and-swap.
-pub(crate) async fn suite(bucket: &Bucket, swaps: bool) {
-    let contents = bucket.contents().await.unwrap();
+pub(crate) async fn suite(backup: &BackupStore, swaps: bool) {
+    let contents = backup.contents().await.unwrap();
     assert_eq!(contents, Contents::Nothing);
-    bucket.reach().await.unwrap();
+    backup.reach().await.unwrap();
     for length in LENGTHS {
-        an_original_is_there_once_and_right(bucket, length).await;
+        an_original_is_there_once_and_right(backup, length).await;
     }
-    what_is_not_the_original_is_not_stored(bucket).await;
-    what_is_deleted_is_gone_and_may_come_again(bucket).await;
-    two_at_once(bucket).await;
-    segments_are_created_once(bucket).await;
-    checkpoints_stay_until_they_are_deleted(bucket).await;
-    assert!(bucket.is_conditional().await.unwrap());
-    bucket.check_deletion().await.unwrap();
-    registers_are_swapped(bucket, swaps).await;
+    what_is_not_the_original_is_not_stored(backup).await;
+    what_is_deleted_is_gone_and_may_come_again(backup).await;
+    two_at_once(backup).await;
+    segments_are_created_once(backup).await;
+    checkpoints_stay_until_they_are_deleted(backup).await;
+    assert!(backup.is_conditional().await.unwrap());
+    backup.check_deletion().await.unwrap();
+    registers_are_swapped(backup, swaps).await;
 }
 
-async fn registers_are_swapped(bucket: &Bucket, swaps: bool) {
-    let probed = bucket.probe_swap().await;
+async fn registers_are_swapped(backup: &BackupStore, swaps: bool) {
+    let probed = backup.probe_swap().await;
     if !swaps {
         let told = probed.unwrap_err().to_string();
         assert!(told.contains("conditional writes"), "{told}");
         return;
     }
     probed.unwrap();
-    assert!(!bucket.is_voter("b").await.unwrap());
-    bucket.be_voter("b", [1; 32]).await.unwrap();
-    assert!(bucket.is_voter("b").await.unwrap());
-    assert!(!bucket.is_voter("c").await.unwrap());
-    assert!(bucket.register("b", "1").await.unwrap().is_none());
-    let swap = |text: &'static str, expected| bucket.swap("b", "1", text.into(), expected);
+    assert!(!backup.is_voter("b").await.unwrap());
+    backup.be_voter("b", [1; 32]).await.unwrap();
+    assert!(backup.is_voter("b").await.unwrap());
+    assert!(!backup.is_voter("c").await.unwrap());
+    assert!(backup.register("b", "1").await.unwrap().is_none());
+    let swap = |text: &'static str, expected| backup.swap("b", "1", text.into(), expected);
     let first = swap("a", None).await.unwrap().unwrap();
     assert!(swap("b", None).await.unwrap().is_none());
     let second = swap("b", Some(first.clone())).await.unwrap().unwrap();
     assert!(swap("c", Some(first)).await.unwrap().is_none());
-    let (bytes, version) = bucket.register("b", "1").await.unwrap().unwrap();
+    let (bytes, version) = backup.register("b", "1").await.unwrap().unwrap();
     assert_eq!(bytes, "b");
     let third = swap("c", Some(version)).await.unwrap();
     assert!(third.is_some() && swap("d", Some(second)).await.unwrap().is_none());
-    let (bytes, _) = bucket.register("b", "1").await.unwrap().unwrap();
+    let (bytes, _) = backup.register("b", "1").await.unwrap().unwrap();
     assert_eq!(bytes, "c");
 }
 
-async fn an_original_is_there_once_and_right(bucket: &Bucket, length: usize) {
+async fn an_original_is_there_once_and_right(backup: &BackupStore, length: usize) {
     let (id, bytes) = original(length, 1);
     let size = length as u64;
-    let missing = bucket.original(id, size).await.map(drop).unwrap_err();
-    assert!(matches!(missing, BucketError::Missing { .. }), "{missing}");
-    let put = bucket.put_original(id, size, pieces(&bytes)).await.unwrap();
+    let missing = backup.original(id, size).await.map(drop).unwrap_err();
+    assert!(
+        matches!(missing, BackupStoreError::Missing { .. }),
+        "{missing}"
+    );
+    let put = backup.put_original(id, size, pieces(&bytes)).await.unwrap();
     assert_eq!(put, Put::New, "{length}");
-    let put = bucket.put_original(id, size, pieces(&bytes)).await.unwrap();
+    let put = backup.put_original(id, size, pieces(&bytes)).await.unwrap();
     assert_eq!(put, Put::Found, "{length}");
-    assert_eq!(whole(bucket.original(id, size).await.unwrap()).await, bytes);
+    assert_eq!(whole(backup.original(id, size).await.unwrap()).await, bytes);
     let end = size;
     let half = size / 2;
     let ranges = [
@@ -131,39 +134,42 @@ async fn an_original_is_there_once_and_right(bucket: &Bucket, length: usize) {
         end..end + 9,
     ];
     for range in ranges {
-        let got = bucket
+        let got = backup
             .original_range(id, size, range.clone())
             .await
             .unwrap();
         let expect = &bytes[range.start as usize..range.end.min(size) as usize];
         assert!(whole(got).await == expect, "{length}: {range:?}");
     }
-    let other = bucket.original(id, size + 1).await.map(drop).unwrap_err();
-    assert!(matches!(other, BucketError::Damaged { .. }), "{other}");
+    let other = backup.original(id, size + 1).await.map(drop).unwrap_err();
+    assert!(matches!(other, BackupStoreError::Damaged { .. }), "{other}");
 }
 
-async fn what_is_deleted_is_gone_and_may_come_again(bucket: &Bucket) {
+async fn what_is_deleted_is_gone_and_may_come_again(backup: &BackupStore) {
     for length in [4096, 17 * MIB] {
         let (id, bytes) = original(length, 3);
         let size = length as u64;
         let again = id.with_generation(7);
-        bucket.delete_original(id).await.unwrap();
+        backup.delete_original(id).await.unwrap();
         for one in [id, again] {
-            let put = bucket.put_original(one, size, pieces(&bytes)).await;
+            let put = backup.put_original(one, size, pieces(&bytes)).await;
             assert_eq!(put.unwrap(), Put::New, "{one}");
         }
         for _ in 0..2 {
-            bucket.delete_original(id).await.unwrap();
-            let missing = bucket.original(id, size).await.map(drop).unwrap_err();
-            assert!(matches!(missing, BucketError::Missing { .. }), "{missing}");
-            let kept = bucket.original(again, size).await.unwrap();
+            backup.delete_original(id).await.unwrap();
+            let missing = backup.original(id, size).await.map(drop).unwrap_err();
+            assert!(
+                matches!(missing, BackupStoreError::Missing { .. }),
+                "{missing}"
+            );
+            let kept = backup.original(again, size).await.unwrap();
             assert_eq!(whole(kept).await, bytes);
         }
-        bucket.delete_original(again).await.unwrap();
+        backup.delete_original(again).await.unwrap();
     }
 }
 
-async fn what_is_not_the_original_is_not_stored(bucket: &Bucket) {
+async fn what_is_not_the_original_is_not_stored(backup: &BackupStore) {
     for length in [4096, 9 * MIB] {
         let (id, bytes) = original(length, 2);
         let size = length as u64;
@@ -171,68 +177,74 @@ async fn what_is_not_the_original_is_not_stored(bucket: &Bucket) {
         altered[length - 1] ^= 1;
         let longer = [&bytes[..], &[0]].concat();
         for wrong in [&altered[..], &bytes[..length - 1], &longer] {
-            let put = bucket.put_original(id, size, pieces(wrong)).await;
+            let put = backup.put_original(id, size, pieces(wrong)).await;
             let error = put.unwrap_err();
-            assert!(matches!(error, BucketError::Source { .. }), "{error}");
+            assert!(matches!(error, BackupStoreError::Source { .. }), "{error}");
         }
         let breaks = stream::iter([Ok(Bytes::from_static(b"a")), Err(io::Error::other("gone"))]);
-        let error = bucket.put_original(id, size, breaks).await.unwrap_err();
-        assert!(matches!(error, BucketError::Source { .. }), "{error}");
-        let missing = bucket.original(id, size).await.map(drop).unwrap_err();
-        assert!(matches!(missing, BucketError::Missing { .. }), "{missing}");
+        let error = backup.put_original(id, size, breaks).await.unwrap_err();
+        assert!(matches!(error, BackupStoreError::Source { .. }), "{error}");
+        let missing = backup.original(id, size).await.map(drop).unwrap_err();
+        assert!(
+            matches!(missing, BackupStoreError::Missing { .. }),
+            "{missing}"
+        );
     }
 }
 
-async fn two_at_once(bucket: &Bucket) {
+async fn two_at_once(backup: &BackupStore) {
     for length in [4096, 9 * MIB] {
         let (id, bytes) = original(length, 3);
-        let put = || bucket.put_original(id, length as u64, pieces(&bytes));
+        let put = || backup.put_original(id, length as u64, pieces(&bytes));
         let (one, other) = tokio::join!(put(), put());
         assert!(one.is_ok() && other.is_ok(), "{one:?} {other:?}");
-        let read = bucket.original(id, length as u64).await.unwrap();
+        let read = backup.original(id, length as u64).await.unwrap();
         assert_eq!(whole(read).await, bytes);
     }
 }
 
-async fn segments_are_created_once(bucket: &Bucket) {
+async fn segments_are_created_once(backup: &BackupStore) {
     let bytes = |text: &'static str| Bytes::from_static(text.as_bytes());
-    assert!(bucket.segments(None, 0).await.unwrap().is_empty());
-    let create = |number, text| bucket.create_segment(None, number, bytes(text));
-    assert!(!bucket.has_segment(None, 0).await.unwrap());
+    assert!(backup.segments(None, 0).await.unwrap().is_empty());
+    let create = |number, text| backup.create_segment(None, number, bytes(text));
+    assert!(!backup.has_segment(None, 0).await.unwrap());
     assert_eq!(create(0, "ours").await.unwrap(), Segment::Created);
     assert!(
-        bucket.has_segment(None, 0).await.unwrap() && !bucket.has_segment(None, 1).await.unwrap()
+        backup.has_segment(None, 0).await.unwrap() && !backup.has_segment(None, 1).await.unwrap()
     );
     assert_eq!(create(0, "ours").await.unwrap(), Segment::Same);
     assert_eq!(create(0, "theirs").await.unwrap(), Segment::Other);
-    assert_eq!(bucket.segments(None, 0).await.unwrap(), ["ours"]);
+    assert_eq!(backup.segments(None, 0).await.unwrap(), ["ours"]);
     let (first, second) = tokio::join!(create(u64::MAX, "a"), create(u64::MAX, "b"));
     let mut both = [first.unwrap(), second.unwrap()];
     both.sort_by_key(|became| *became != Segment::Created);
     assert_eq!(both, [Segment::Created, Segment::Other]);
     // Each branch has its own numbers, and so do the epochs.
-    let there = bucket.create_segment(Some("ab"), 0, bytes("on a branch"));
+    let there = backup.create_segment(Some("ab"), 0, bytes("on a branch"));
     assert_eq!(there.await.unwrap(), Segment::Created);
     assert_eq!(
-        bucket.segments(Some("ab"), 0).await.unwrap(),
+        backup.segments(Some("ab"), 0).await.unwrap(),
         ["on a branch"]
     );
-    assert_eq!(bucket.segments(None, 0).await.unwrap(), ["ours"]);
-    assert!(!bucket.has_segment(Some("cd"), 0).await.unwrap());
-    assert!(bucket.epochs(0).await.unwrap().is_empty());
-    assert!(bucket.create_epoch(0, bytes("ab")).await.unwrap());
-    assert!(!bucket.create_epoch(0, bytes("cd")).await.unwrap());
-    assert_eq!(bucket.epochs(0).await.unwrap(), ["ab"]);
+    assert_eq!(backup.segments(None, 0).await.unwrap(), ["ours"]);
+    assert!(!backup.has_segment(Some("cd"), 0).await.unwrap());
+    assert!(backup.epochs(0).await.unwrap().is_empty());
+    assert!(backup.create_epoch(0, bytes("ab")).await.unwrap());
+    assert!(!backup.create_epoch(0, bytes("cd")).await.unwrap());
+    assert_eq!(backup.epochs(0).await.unwrap(), ["ab"]);
 }
 
-async fn checkpoints_stay_until_they_are_deleted(bucket: &Bucket) {
-    let missing = bucket.manifest(0).await.unwrap_err();
-    assert!(matches!(missing, BucketError::Missing { .. }), "{missing}");
-    assert!(!bucket.has_card(0).await.unwrap());
-    let create = |text: &'static str| bucket.create_manifest(0, text.into());
+async fn checkpoints_stay_until_they_are_deleted(backup: &BackupStore) {
+    let missing = backup.manifest(0).await.unwrap_err();
+    assert!(
+        matches!(missing, BackupStoreError::Missing { .. }),
+        "{missing}"
+    );
+    assert!(!backup.has_card(0).await.unwrap());
+    let create = |text: &'static str| backup.create_manifest(0, text.into());
     assert!(create("ours").await.unwrap() && create("ours").await.unwrap());
-    assert!(!create("theirs").await.unwrap() && bucket.has_card(0).await.unwrap());
-    assert_eq!(bucket.manifest(0).await.unwrap(), "ours");
+    assert!(!create("theirs").await.unwrap() && backup.has_card(0).await.unwrap());
+    assert_eq!(backup.manifest(0).await.unwrap(), "ours");
     for length in [5, 9 * MIB + 3] {
         let (_, bytes) = original(length, 5);
         let sha256 = Sha256::digest(&bytes).into();
@@ -241,23 +253,29 @@ async fn checkpoints_stay_until_they_are_deleted(bucket: &Bucket) {
             sha256,
             size: length as u64,
         };
-        let missing = bucket.content(content).await.map(drop).unwrap_err();
-        assert!(matches!(missing, BucketError::Missing { .. }), "{missing}");
-        let cut = bucket.put_content(content, pieces(&bytes[1..])).await;
-        assert!(matches!(cut, Err(BucketError::Source { .. })), "{cut:?}");
-        let put = || bucket.put_content(content, pieces(&bytes));
+        let missing = backup.content(content).await.map(drop).unwrap_err();
+        assert!(
+            matches!(missing, BackupStoreError::Missing { .. }),
+            "{missing}"
+        );
+        let cut = backup.put_content(content, pieces(&bytes[1..])).await;
+        assert!(
+            matches!(cut, Err(BackupStoreError::Source { .. })),
+            "{cut:?}"
+        );
+        let put = || backup.put_content(content, pieces(&bytes));
         let (one, other) = tokio::join!(put(), put());
         assert!(one.is_ok() && other.is_ok(), "{one:?} {other:?}");
-        assert_eq!(whole(bucket.content(content).await.unwrap()).await, bytes);
-        assert!(bucket.delete_content(content).await.unwrap());
-        assert!(!bucket.delete_content(content).await.unwrap());
-        let gone = bucket.content(content).await.map(drop).unwrap_err();
-        assert!(matches!(gone, BucketError::Missing { .. }), "{gone}");
+        assert_eq!(whole(backup.content(content).await.unwrap()).await, bytes);
+        assert!(backup.delete_content(content).await.unwrap());
+        assert!(!backup.delete_content(content).await.unwrap());
+        let gone = backup.content(content).await.map(drop).unwrap_err();
+        assert!(matches!(gone, BackupStoreError::Missing { .. }), "{gone}");
     }
 }
 
-async fn what_is_there_is_listed(bucket: &Bucket) {
-    let listed: Vec<_> = bucket.list().try_collect().await.unwrap();
+async fn what_is_there_is_listed(backup: &BackupStore) {
+    let listed: Vec<_> = backup.list().try_collect().await.unwrap();
     let of = |kind: &str| {
         listed
             .iter()

@@ -1,4 +1,4 @@
-//! Encrypted buckets: what the store can see, what happens with another key, and that modified data
+//! Encrypted backups: what the store can see, what happens with another key, and that modified data
 //! is rejected.
 
 use std::fs;
@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use futures_util::TryStreamExt;
-use kinfolio_backup_store::{Bucket, BucketError, OriginalId, Put, Seal};
+use kinfolio_backup_store::{BackupStore, BackupStoreError, OriginalId, Put, Seal};
 
 use crate::conformance::{folder, original, pieces, suite, whole};
 
@@ -38,16 +38,16 @@ fn sealed(dir: &Path) -> Vec<PathBuf> {
     found
 }
 
-async fn put(bucket: &Bucket, length: usize, seed: u64) -> (OriginalId, Vec<u8>) {
+async fn put(backup: &BackupStore, length: usize, seed: u64) -> (OriginalId, Vec<u8>) {
     let (id, bytes) = original(length, seed);
-    let put = bucket.put_original(id, length as u64, pieces(&bytes)).await;
+    let put = backup.put_original(id, length as u64, pieces(&bytes)).await;
     assert_eq!(put.unwrap(), Put::New);
     (id, bytes)
 }
 
 #[tokio::test]
 async fn a_replaced_key_opens_only_what_was_written_before() {
-    let store = Bucket::in_memory();
+    let store = BackupStore::in_memory();
     let first = key();
     let seal = Arc::new(Seal::new(&first));
     let ours = store.clone().with_keys(seal.clone(), true);
@@ -61,23 +61,23 @@ async fn a_replaced_key_opens_only_what_was_written_before() {
         let (after, _) = put(&ours, length, 2).await;
         let read = old.verify_original(after, length as u64).await;
         assert!(
-            matches!(read, Err(BucketError::WrongKey { .. })),
+            matches!(read, Err(BackupStoreError::WrongKey { .. })),
             "{read:?}"
         );
     }
-    for bucket in [&ours, &old] {
-        bucket.verify_original(before, 100).await.unwrap();
+    for backup in [&ours, &old] {
+        backup.verify_original(before, 100).await.unwrap();
     }
     assert!(matches!(
         old.reach().await,
-        Err(BucketError::KeyReplaced { .. })
+        Err(BackupStoreError::KeyReplaced { .. })
     ));
     assert_eq!(old.key_notice().await.unwrap().unwrap(), "a notice");
 }
 
 #[tokio::test]
 async fn an_encrypted_bucket_passes_the_conformance_suite() {
-    suite(&Bucket::in_memory().encrypted(&key()), true).await;
+    suite(&BackupStore::in_memory().encrypted(&key()), true).await;
     let dir = tempfile::tempdir().unwrap();
     suite(&folder(dir.path()).encrypted(&key()), false).await;
 }
@@ -85,17 +85,17 @@ async fn an_encrypted_bucket_passes_the_conformance_suite() {
 #[tokio::test]
 async fn the_bucket_sees_no_name_and_no_content() {
     let dir = tempfile::tempdir().unwrap();
-    let bucket = folder(dir.path()).encrypted(&key());
-    bucket.reach().await.unwrap();
+    let backup = folder(dir.path()).encrypted(&key());
+    backup.reach().await.unwrap();
     for length in [3 * MIB, 9 * MIB] {
         let bytes = vec![b'a'; length];
         let id = OriginalId::new(<sha2::Sha256 as sha2::Digest>::digest(&bytes).into());
-        bucket
+        backup
             .put_original(id, length as u64, pieces(&bytes))
             .await
             .unwrap();
     }
-    bucket
+    backup
         .create_segment(None, 0, "a segment".into())
         .await
         .unwrap();
@@ -109,7 +109,7 @@ async fn the_bucket_sees_no_name_and_no_content() {
             assert!(!seen, "{} shows {plain:?}", file.display());
         }
     }
-    let listed: Vec<_> = bucket.list().try_collect().await.unwrap();
+    let listed: Vec<_> = backup.list().try_collect().await.unwrap();
     for (name, _) in listed {
         assert!(name == "encrypted" || name.starts_with("sealed/"), "{name}");
     }
@@ -119,25 +119,31 @@ async fn the_bucket_sees_no_name_and_no_content() {
 async fn a_wrong_or_missing_key_is_reported() {
     let dir = tempfile::tempdir().unwrap();
     let ours = key();
-    let bucket = folder(dir.path()).encrypted(&ours);
-    bucket.reach().await.unwrap();
-    let (id, bytes) = put(&bucket, 1000, 1).await;
+    let backup = folder(dir.path()).encrypted(&ours);
+    backup.reach().await.unwrap();
+    let (id, bytes) = put(&backup, 1000, 1).await;
     let none = folder(dir.path()).reach().await.unwrap_err();
-    assert!(matches!(none, BucketError::Encrypted { .. }), "{none}");
+    assert!(matches!(none, BackupStoreError::Encrypted { .. }), "{none}");
     let other = folder(dir.path()).encrypted(&key());
     let wrong = other.reach().await.unwrap_err();
-    assert!(matches!(wrong, BucketError::WrongKey { .. }), "{wrong}");
+    assert!(
+        matches!(wrong, BackupStoreError::WrongKey { .. }),
+        "{wrong}"
+    );
     let missing = other.original(id, 1000).await.map(drop).unwrap_err();
-    assert!(matches!(missing, BucketError::Missing { .. }), "{missing}");
+    assert!(
+        matches!(missing, BackupStoreError::Missing { .. }),
+        "{missing}"
+    );
     let again = folder(dir.path()).encrypted(&ours);
     again.reach().await.unwrap();
     assert_eq!(whole(again.original(id, 1000).await.unwrap()).await, bytes);
 }
 
 /// Expects an error when an original is read completely, and when its end is read.
-async fn refused(bucket: &Bucket, id: OriginalId, size: u64, what: &str) {
+async fn refused(backup: &BackupStore, id: OriginalId, size: u64, what: &str) {
     let all = async {
-        bucket
+        backup
             .original(id, size)
             .await?
             .try_collect::<Vec<_>>()
@@ -145,14 +151,14 @@ async fn refused(bucket: &Bucket, id: OriginalId, size: u64, what: &str) {
     };
     let error = all.await.unwrap_err();
     assert!(
-        matches!(error, BucketError::Damaged { .. }),
+        matches!(error, BackupStoreError::Damaged { .. }),
         "{what}: {error}"
     );
-    let part = bucket.original_range(id, size, size - 1..size);
+    let part = backup.original_range(id, size, size - 1..size);
     let part = async { part.await?.try_collect::<Vec<_>>().await };
     let error = part.await.unwrap_err();
     assert!(
-        matches!(error, BucketError::Damaged { .. }),
+        matches!(error, BackupStoreError::Damaged { .. }),
         "{what}: {error}"
     );
 }
@@ -160,14 +166,14 @@ async fn refused(bucket: &Bucket, id: OriginalId, size: u64, what: &str) {
 #[tokio::test]
 async fn tampered_objects_are_rejected() {
     let dir = tempfile::tempdir().unwrap();
-    let bucket = folder(dir.path()).encrypted(&key());
+    let backup = folder(dir.path()).encrypted(&key());
     let length = 9 * MIB + 5;
     let size = length as u64;
-    let (id, bytes) = put(&bucket, length, 1).await;
+    let (id, bytes) = put(&backup, length, 1).await;
     let path = sealed(dir.path()).pop().unwrap();
     let stored = fs::read(&path).unwrap();
     assert_eq!(stored.len(), HEAD + length + 10 * 16);
-    let (other, _) = put(&bucket, length, 2).await;
+    let (other, _) = put(&backup, length, 2).await;
     let others = sealed(dir.path())
         .into_iter()
         .find(|file| *file != path)
@@ -192,7 +198,7 @@ async fn tampered_objects_are_rejected() {
         ("empty", Vec::new()),
     ] {
         fs::write(&path, tampered).unwrap();
-        refused(&bucket, id, size, what).await;
+        refused(&backup, id, size, what).await;
     }
     // Two chunks in the middle, swapped.
     let mut exchanged = stored.clone();
@@ -202,7 +208,7 @@ async fn tampered_objects_are_rejected() {
     exchanged[two..two + CHUNK].copy_from_slice(&stored[one..two]);
     fs::write(&path, exchanged).unwrap();
     let all = async {
-        bucket
+        backup
             .original(id, size)
             .await?
             .try_collect::<Vec<_>>()
@@ -210,27 +216,27 @@ async fn tampered_objects_are_rejected() {
     };
     assert!(matches!(
         all.await.unwrap_err(),
-        BucketError::Damaged { .. }
+        BackupStoreError::Damaged { .. }
     ));
 
     // The device that has the original repairs it.
-    let mended = bucket.put_original(id, size, pieces(&bytes)).await.unwrap();
+    let mended = backup.put_original(id, size, pieces(&bytes)).await.unwrap();
     assert_eq!(mended, Put::New);
-    assert_eq!(whole(bucket.original(id, size).await.unwrap()).await, bytes);
-    bucket.verify_original(other, size).await.unwrap();
+    assert_eq!(whole(backup.original(id, size).await.unwrap()).await, bytes);
+    backup.verify_original(other, size).await.unwrap();
 
     // Checking only its length is fast.
-    bucket.measure_original(id, size).await.unwrap();
-    let short = bucket.measure_original(id, size + 1).await;
+    backup.measure_original(id, size).await.unwrap();
+    let short = backup.measure_original(id, size + 1).await;
     assert!(
-        matches!(short, Err(BucketError::Damaged { .. })),
+        matches!(short, Err(BackupStoreError::Damaged { .. })),
         "{short:?}"
     );
-    let nowhere = bucket
+    let nowhere = backup
         .measure_original(OriginalId::new([9; 32]), size)
         .await;
     assert!(
-        matches!(nowhere, Err(BucketError::Missing { .. })),
+        matches!(nowhere, Err(BackupStoreError::Missing { .. })),
         "{nowhere:?}"
     );
 }

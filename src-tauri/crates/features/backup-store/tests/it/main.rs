@@ -1,4 +1,4 @@
-//! Tests buckets through the public API: one suite that every store must pass, and the errors when
+//! Tests backups through the public API: one suite that every store must pass, and the errors when
 //! something is wrong.
 
 #![allow(

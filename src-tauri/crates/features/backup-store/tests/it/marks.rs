@@ -5,25 +5,25 @@ use std::fs;
 
 use bytes::Bytes;
 use futures_util::{StreamExt, stream};
-use kinfolio_backup_store::{Bucket, BucketError};
+use kinfolio_backup_store::{BackupStore, BackupStoreError};
 use tempfile::TempDir;
 
 use crate::conformance::{folder, original, pieces};
 
-/// A marked bucket in a folder where disks are mounted.
-async fn mounted(dir: &TempDir, encrypted: bool) -> Bucket {
+/// A marked backup in a folder where disks are mounted.
+async fn mounted(dir: &TempDir, encrypted: bool) -> BackupStore {
     let mount = dir.path().join("mount");
     fs::create_dir(&mount).unwrap();
-    let bucket = if encrypted {
+    let backup = if encrypted {
         folder(&mount).encrypted(&[7; 32])
     } else {
         folder(&mount)
     };
-    assert_eq!(bucket.mark().await.unwrap(), None);
-    assert!(bucket.set_mark("one".into(), false).await.unwrap());
-    assert!(!bucket.set_mark("other".into(), false).await.unwrap());
-    assert_eq!(bucket.mark().await.unwrap().unwrap(), "one");
-    bucket.guarded("the disk", true)
+    assert_eq!(backup.mark().await.unwrap(), None);
+    assert!(backup.set_mark("one".into(), false).await.unwrap());
+    assert!(!backup.set_mark("other".into(), false).await.unwrap());
+    assert_eq!(backup.mark().await.unwrap().unwrap(), "one");
+    backup.guarded("the disk", true)
 }
 
 fn unplug(dir: &TempDir) {
@@ -36,7 +36,7 @@ async fn nothing_is_stored_below_a_mount_point_that_is_unmounted_during_an_uploa
     for encrypted in [false, true] {
         for size in [1000, 9_000_000_usize] {
             let dir = TempDir::new().unwrap();
-            let bucket = mounted(&dir, encrypted).await;
+            let backup = mounted(&dir, encrypted).await;
             let (id, bytes) = original(size, 1);
             let half = size / 2;
             let one = bytes[..half].to_vec();
@@ -49,21 +49,24 @@ async fn nothing_is_stored_below_a_mount_point_that_is_unmounted_during_an_uploa
                     }
                     Ok(Bytes::from(piece))
                 });
-            let put = bucket.put_original(id, size as u64, swapped).await;
-            assert!(matches!(put, Err(BucketError::Replaced { .. })), "{put:?}");
+            let put = backup.put_original(id, size as u64, swapped).await;
+            assert!(
+                matches!(put, Err(BackupStoreError::Replaced { .. })),
+                "{put:?}"
+            );
             let left = fs::read_dir(dir.path().join("mount")).unwrap().count();
             assert_eq!(left, 0, "encrypted: {encrypted}, {size} bytes");
-            // It also does not count as a bucket that has lost the original.
-            let found = bucket.measure_original(id, size as u64).await;
+            // It also does not count as a backup that has lost the original.
+            let found = backup.measure_original(id, size as u64).await;
             assert!(
-                matches!(found, Err(BucketError::Replaced { .. })),
+                matches!(found, Err(BackupStoreError::Replaced { .. })),
                 "{found:?}"
             );
-            assert!(!bucket.is_in_place());
+            assert!(!backup.is_in_place());
             fs::remove_dir(dir.path().join("mount")).unwrap();
             fs::rename(dir.path().join("drawer"), dir.path().join("mount")).unwrap();
-            assert!(bucket.is_in_place());
-            let again = bucket.put_original(id, size as u64, pieces(&bytes)).await;
+            assert!(backup.is_in_place());
+            let again = backup.put_original(id, size as u64, pieces(&bytes)).await;
             again.unwrap();
         }
     }
@@ -73,18 +76,18 @@ async fn nothing_is_stored_below_a_mount_point_that_is_unmounted_during_an_uploa
 async fn a_folder_that_is_rolled_back_after_opening_is_detected() {
     for encrypted in [false, true] {
         let dir = TempDir::new().unwrap();
-        let bucket = mounted(&dir, encrypted).await;
+        let backup = mounted(&dir, encrypted).await;
         for number in 0..2 {
-            let created = bucket.create_segment(None, number, "blocks".into()).await;
+            let created = backup.create_segment(None, number, "blocks".into()).await;
             created.unwrap();
-            bucket.expect_segment(None, number);
+            backup.expect_segment(None, number);
         }
-        assert!(bucket.is_in_place());
-        bucket.expect_segment(None, 2);
-        assert!(!bucket.is_in_place());
-        let refused = bucket.create_segment(None, 3, "blocks".into()).await;
+        assert!(backup.is_in_place());
+        backup.expect_segment(None, 2);
+        assert!(!backup.is_in_place());
+        let refused = backup.create_segment(None, 3, "blocks".into()).await;
         assert!(
-            matches!(refused, Err(BucketError::Replaced { .. })),
+            matches!(refused, Err(BackupStoreError::Replaced { .. })),
             "{refused:?}"
         );
     }

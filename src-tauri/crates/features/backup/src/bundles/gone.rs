@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use kinfolio_backup_store::{Bucket, BundleFile};
+use kinfolio_backup_store::{BackupStore, BundleFile};
 use kinfolio_catalog::View;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::gate::Gate;
@@ -13,7 +13,7 @@ use kinfolio_core::projection::updating;
 use kinfolio_messages::Message;
 use kinfolio_node::{BundleError, DeviceId, EditRange, Holding, Intake, Node};
 
-use super::{InBucket, list};
+use super::{StoredBundles, list};
 use crate::messages::{self, about_device, why_refused};
 use crate::{Backup, new_blocks};
 
@@ -59,16 +59,16 @@ pub(crate) async fn of_other_branches(backup: &Backup) -> Result<Vec<(EditRange,
 /// Takes what a device has left in the backup, if that can be reached. A removal must not depend on it.
 pub async fn take_before_removal(backup: &Backup, device: DeviceId) {
     let taking = async {
-        let Some(bucket) = backup.link().open().await.transpose()? else {
+        let Some(store) = backup.connection().open().await.transpose()? else {
             return Ok(());
         };
         new_blocks::fetch(backup).await?;
-        super::fetch_all(backup, &bucket).await?;
+        super::fetch_all(backup, &store).await?;
         let is_wanted = |range: &EditRange, holding| {
             range.author.device == device && holding == Holding::Missing
         };
-        let source = &InBucket(&bucket);
-        let listing = &mut list(&bucket).await?;
+        let source = &StoredBundles(&store);
+        let listing = &mut list(&store).await?;
         pending::take(
             (backup.node(), &mut Gate::of(backup)),
             source,
@@ -102,9 +102,13 @@ impl Taken {
 }
 
 /// Gives a restored ledger the pending edits of all its members.
-pub(crate) async fn take_for_restore(node: &Node, view: &View, bucket: &Bucket) -> Result<Taken> {
-    let mut listing = list(bucket).await?;
-    let source = &InBucket(bucket);
+pub(crate) async fn take_for_restore(
+    node: &Node,
+    view: &View,
+    store: &BackupStore,
+) -> Result<Taken> {
+    let mut listing = list(store).await?;
+    let source = &StoredBundles(store);
     // The second pass has to know the thefts that the first one has found.
     let mut gate = Gate::without_index(view.clone(), node.status().device.id);
     let is_new = |_: &EditRange, holding| matches!(holding, Holding::Missing | Holding::Late);

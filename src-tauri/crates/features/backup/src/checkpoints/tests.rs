@@ -34,35 +34,35 @@ async fn write(backup: &Backup, edits: u64) {
 }
 
 /// Stores a checkpoint's content without its manifest, as if the process had been killed.
-async fn half_stored(backup: &Backup, bucket: &Bucket) -> Content {
+async fn half_stored(backup: &Backup, store: &BackupStore) -> Content {
     let content = spool::fill(backup).unwrap().unwrap().content();
     let bytes = spool::read(backup.layout()).await.unwrap();
-    bucket.put_content(content, bytes).await.unwrap();
+    store.put_content(content, bytes).await.unwrap();
     content
 }
 
-async fn is_there(bucket: &Bucket, content: Content) -> bool {
-    bucket.content(content).await.is_ok()
+async fn is_there(store: &BackupStore, content: Content) -> bool {
+    store.content(content).await.is_ok()
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn an_interrupted_checkpoint_upload_is_resumed_or_cleaned_up() {
     let folder = tempfile::tempdir().unwrap();
     let (backup, nas) = crate::tests::new_backup(folder.path()).await;
-    let bucket = connect(&nas, &format!("file://{}", nas.display())).unwrap();
+    let store = connect(&nas, &format!("file://{}", nas.display())).unwrap();
 
     write(&backup, EDITS_MIN).await;
-    let first = half_stored(&backup, &bucket).await;
+    let first = half_stored(&backup, &store).await;
     let layout = backup.layout();
     let kept =
         [layout.spooled(), layout.spooled_manifest()].map(|path| (fs::read(&path).unwrap(), path));
     write(&backup, 1).await;
 
     // It continues with exactly the same file.
-    let Stored::Ours(edits) = store(&backup, &bucket, 0, None).await.unwrap() else {
+    let Stored::Ours(edits) = store(&backup, &store, 0, None).await.unwrap() else {
         panic!("no other device stores checkpoints");
     };
-    let manifest = read_manifest(&bucket, 0).await.unwrap().unwrap();
+    let manifest = read_manifest(&store, 0).await.unwrap().unwrap();
     assert_eq!((manifest.content(), manifest.edits), (first, edits));
     assert!(!spool::is_there(layout));
 
@@ -70,27 +70,27 @@ async fn an_interrupted_checkpoint_upload_is_resumed_or_cleaned_up() {
     for (bytes, path) in kept {
         fs::write(path, bytes).unwrap();
     }
-    clear(&backup, &bucket, Some(0)).await.unwrap();
-    assert!(is_there(&bucket, first).await && !spool::is_there(layout));
+    clear(&backup, &store, Some(0)).await.unwrap();
+    assert!(is_there(&store, first).await && !spool::is_there(layout));
 
     // A checkpoint is deleted if it is no longer due, or if another device was faster.
     write(&backup, 1).await;
-    let second = half_stored(&backup, &bucket).await;
-    clear(&backup, &bucket, Some(0)).await.unwrap();
-    assert!(!is_there(&bucket, second).await && !spool::is_there(layout));
+    let second = half_stored(&backup, &store).await;
+    clear(&backup, &store, Some(0)).await.unwrap();
+    assert!(!is_there(&store, second).await && !spool::is_there(layout));
     write(&backup, EDITS_MIN).await;
-    let third = half_stored(&backup, &bucket).await;
-    let stored = store(&backup, &bucket, 0, Some(edits)).await.unwrap();
+    let third = half_stored(&backup, &store).await;
+    let stored = store(&backup, &store, 0, Some(edits)).await.unwrap();
     assert_eq!(stored, Stored::Theirs);
-    assert!(!is_there(&bucket, third).await && is_there(&bucket, first).await);
+    assert!(!is_there(&store, third).await && is_there(&store, first).await);
 
     // If the file is damaged, it is created again.
-    let fourth = half_stored(&backup, &bucket).await;
-    bucket.delete_content(fourth).await.unwrap();
+    let fourth = half_stored(&backup, &store).await;
+    store.delete_content(fourth).await.unwrap();
     fs::write(layout.spooled(), vec![0; fourth.size as usize]).unwrap();
-    store(&backup, &bucket, 1, Some(edits)).await.unwrap_err();
-    let stored = store(&backup, &bucket, 1, Some(edits)).await.unwrap();
+    store(&backup, &store, 1, Some(edits)).await.unwrap_err();
+    let stored = store(&backup, &store, 1, Some(edits)).await.unwrap();
     assert!(matches!(stored, Stored::Ours(_)), "{stored:?}");
-    assert!(is_there(&bucket, fourth).await && is_there(&bucket, first).await);
+    assert!(is_there(&store, fourth).await && is_there(&store, first).await);
     backup.close().await;
 }

@@ -1,9 +1,9 @@
-//! A device whose disk was set back to an image writes other blocks than those that the bucket already has from it.
-//! Both stay: the new ones get a branch of their own in the bucket, and `joining` adopts the old ones.
+//! A device whose disk was set back to an image writes other blocks than those that the backup already has from it.
+//! Both stay: the new ones get a branch of their own in the backup, and `joining` adopts the old ones.
 
 use kinfolio_backup_branches::segments::{intact, last_where};
 use kinfolio_backup_branches::{Fork, Part, tell_forks};
-use kinfolio_backup_store::Bucket;
+use kinfolio_backup_store::BackupStore;
 use kinfolio_catalog::{FeatureLevel, LibraryEdit};
 use kinfolio_core::error::Result;
 use kinfolio_core::writing::submit::send;
@@ -12,8 +12,8 @@ use kinfolio_node::{Block, Excerpt};
 
 use crate::Backup;
 
-/// Looks for the first block of a part that differs from the bucket's, and saves that. Returns whether there is one.
-pub(super) async fn find(backup: &Backup, bucket: &Bucket, part: &Part) -> Result<bool> {
+/// Looks for the first block of a part that differs from the backup's, and saves that. Returns whether there is one.
+pub(super) async fn find(backup: &Backup, store: &BackupStore, part: &Part) -> Result<bool> {
     let own = |height| {
         let is_inside = part.to.is_none_or(|to| height <= to);
         let block = block_in_place(|| backup.node().block(height))
@@ -22,11 +22,11 @@ pub(super) async fn find(backup: &Backup, bucket: &Bucket, part: &Part) -> Resul
         block.filter(|_| is_inside).map(|block| block.hash())
     };
     let is_own = |block: &Block| own(block.height()) == Some(block.hash());
-    let number = last_where(bucket, part, is_own).await?;
+    let number = last_where(store, part, is_own).await?;
     let mut theirs = Vec::new();
     for number in [number, number + 1] {
         theirs.extend(
-            intact(bucket, part, number, false)
+            intact(store, part, number, false)
                 .await?
                 .into_iter()
                 .flatten(),
@@ -41,7 +41,7 @@ pub(super) async fn find(backup: &Backup, bucket: &Bucket, part: &Part) -> Resul
     let Some((height, block)) = height.and_then(|height| Some((height, own(height)?))) else {
         return Ok(false);
     };
-    tracing::warn!(%bucket, height, "the backup has other blocks than this device; both are kept there and joined");
+    tracing::warn!(bucket = %store, height, "the backup has other blocks than this device; both are kept there and joined");
     let fork = Fork {
         household: backup.node().status().household_id,
         line: part.line,
@@ -49,14 +49,14 @@ pub(super) async fn find(backup: &Backup, bucket: &Bucket, part: &Part) -> Resul
         block,
         next: None,
     };
-    let knowledge = &backup.link().knowledge;
-    knowledge.change(&bucket.to_string(), |known| known.forks.push(fork))?;
+    let knowledge = &backup.connection().knowledge;
+    knowledge.change(&store.to_string(), |known| known.forks.push(fork))?;
     Ok(true)
 }
 
-/// Records in the bucket which of these parts are such branches, each with the epoch that continues it.
-pub(super) async fn tell(backup: &Backup, bucket: &Bucket, parts: &[Part]) -> Result<()> {
-    let known = backup.link().knowledge.of(&bucket.to_string()).forks;
+/// Records in the backup which of these parts are such branches, each with the epoch that continues it.
+pub(super) async fn tell(backup: &Backup, store: &BackupStore, parts: &[Part]) -> Result<()> {
+    let known = backup.connection().knowledge.of(&store.to_string()).forks;
     let mut forks = Vec::new();
     let mut next = None;
     for part in parts.iter().rev() {
@@ -65,14 +65,14 @@ pub(super) async fn tell(backup: &Backup, bucket: &Bucket, parts: &[Part]) -> Re
             None => next = part.line,
         }
     }
-    tell_forks(bucket, &forks).await?;
+    tell_forks(store, &forks).await?;
     if parts.len() > 1 {
-        backup.link().knowledge.other_work.send_replace(());
+        backup.connection().knowledge.other_work.send_replace(());
     }
     Ok(())
 }
 
-/// If the bucket is ahead of the only voter, no device will bring it those blocks. Any block of its own parts the two.
+/// If the backup is ahead of the only voter, no device will bring it those blocks. Any block of its own parts the two.
 pub(super) async fn part_if_alone(backup: &Backup) -> Result<()> {
     let status = backup.node().status();
     let voters = status.members.iter().filter(|one| one.role.votes());

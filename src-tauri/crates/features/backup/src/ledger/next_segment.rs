@@ -3,20 +3,20 @@
 use std::sync::Arc;
 
 use kinfolio_backup_branches::segments::{check, read};
-use kinfolio_backup_branches::{Part, bucket_error};
-use kinfolio_backup_store::{Bucket, Segment};
+use kinfolio_backup_branches::{Part, store_error};
+use kinfolio_backup_store::{BackupStore, Segment};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_node::{Block, Excerpt, Height};
 
 use crate::Backup;
-use crate::segment_position::Place;
+use crate::segment_position::SegmentPosition;
 
 /// Largest size of a segment's blocks, unless it is a single block.
 const SEGMENT_BYTES_MAX: usize = 8 << 20;
 
-pub(super) async fn has_own_segments(bucket: &Bucket) -> Result<bool> {
-    let has = bucket.has_own_segments().await;
-    has.map_err(bucket_error)
+pub(super) async fn has_own_segments(store: &BackupStore) -> Result<bool> {
+    let has = store.has_own_segments().await;
+    has.map_err(store_error)
 }
 
 /// The result of creating a segment.
@@ -28,9 +28,9 @@ pub(super) enum Created {
 
 pub(super) async fn create(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     part: &Part,
-    at: &mut Place,
+    at: &mut SegmentPosition,
 ) -> Result<Created> {
     let here = backup.clone();
     let from = at.next;
@@ -43,18 +43,18 @@ pub(super) async fn create(
         return Ok(Created::Nothing);
     };
     // One of these blocks may have replaced the key.
-    backup.link().update_keys(bucket).await?;
+    backup.connection().update_keys(store).await?;
     // The chain's history may be changing at this moment.
     let stands_on = excerpt.blocks().first().map(|first| first.header().prev);
     if at.below.is_some() && at.below != stands_on {
         return Ok(Created::Nothing);
     }
-    let created = bucket
+    let created = store
         .create_segment(part.folder().as_deref(), at.number, excerpt.encode().into())
         .await;
-    match created.map_err(bucket_error)? {
+    match created.map_err(store_error)? {
         Segment::Created | Segment::Same => {
-            *at = Place {
+            *at = SegmentPosition {
                 part: at.part,
                 number: at.number + 1,
                 next: excerpt.end(),
@@ -63,7 +63,7 @@ pub(super) async fn create(
             };
             Ok(Created::Ours)
         }
-        Segment::Other => match read(bucket, part, at.number).await? {
+        Segment::Other => match read(store, part, at.number).await? {
             Some(theirs) => Ok(Created::Theirs(theirs)),
             None => Ok(Created::Nothing),
         },
@@ -104,14 +104,14 @@ pub(super) enum Fit {
 /// Continues after another device's segment if its blocks match the local chain.
 pub(super) async fn follow(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     part: &Part,
-    at: &mut Place,
+    at: &mut SegmentPosition,
     theirs: &Excerpt,
 ) -> Result<Fit> {
     let number = at.number;
     let household = backup.node().status().household_id;
-    check(bucket, number, theirs, household, at.next)?;
+    check(store, number, theirs, household, at.next)?;
     // Where the local chain left this branch, other devices may have continued it.
     let shared = theirs.blocks().iter();
     let shared = shared.filter(|block| part.to.is_none_or(|to| block.height() <= to));
@@ -138,7 +138,7 @@ pub(super) async fn follow(
         return Ok(Fit::Ahead);
     }
     at.number += 1;
-    if end >= at.next || has_own_segments(bucket).await? {
+    if end >= at.next || has_own_segments(store).await? {
         (at.next, at.below) = (end, below);
     }
     // No later segment of this branch is shared.

@@ -4,7 +4,7 @@
 //! The name begins with the address at which the household has chosen the backup. Versions before 0.5 count only copies
 //! with such a name, and so does a PC that never sees the disk.
 
-use kinfolio_backup_store::Bucket;
+use kinfolio_backup_store::BackupStore;
 use kinfolio_core::backup_name::{address_of, disk_of};
 use kinfolio_core::error::Result;
 use kinfolio_node::engine::VotingStatus;
@@ -19,14 +19,14 @@ pub(crate) struct Setting {
 }
 
 impl KnownHousehold {
-    /// The address in the name of the backup that is in `bucket`. It is noted in the marker if it is the chosen one.
+    /// The address in the name of the backup that is in `store`. It is noted in the marker if it is the chosen one.
     pub(super) async fn address_in_ledger(
         &self,
-        bucket: &Bucket,
+        store: &BackupStore,
         mark: &Mark,
         setting: &Setting,
     ) -> Result<String> {
-        let found_at = bucket.to_string();
+        let found_at = store.to_string();
         let chosen_name = mark.name(&setting.address);
         let is_chosen = match &mark.address {
             Some(noted) if *noted == setting.address || found_at != setting.address => {
@@ -44,7 +44,7 @@ impl KnownHousehold {
         if !is_chosen {
             return Ok(mark.address.clone().unwrap_or(found_at));
         }
-        self.note_address(bucket, mark, &setting.address).await;
+        self.note_address(store, mark, &setting.address).await;
         Ok(setting.address.clone())
     }
 
@@ -57,7 +57,7 @@ impl KnownHousehold {
 
     /// A restored device writes nothing into the backup before its first change. A disk can be read-only, too. The name
     /// is then found out again at the next opening.
-    async fn note_address(&self, bucket: &Bucket, mark: &Mark, address: &str) {
+    async fn note_address(&self, store: &BackupStore, mark: &Mark, address: &str) {
         if self.node.is_restored() || self.node.status().standing != VotingStatus::Good {
             return;
         }
@@ -66,11 +66,11 @@ impl KnownHousehold {
             ..mark.clone()
         };
         // Another disk may have been connected since the marker was read.
-        let bucket = bucket.clone().guarded(&bucket.to_string(), true);
-        if super::mark_of(&bucket)
+        let store = store.clone().guarded(&store.to_string(), true);
+        if super::mark_of(&store)
             .await
             .is_ok_and(|now| now.as_ref() == Some(mark))
-            && let Err(error) = noted.write(&bucket, true).await
+            && let Err(error) = noted.write(&store, true).await
         {
             tracing::debug!(%error, "the backup's marker may lack its address");
         }

@@ -43,7 +43,7 @@ async fn an_upload_is_waited_for_without_filling_the_ledger() {
     // Another device has recorded the original as stored, and is storing it again.
     let address = crate::choice::normal_address(nas.to_str().unwrap()).unwrap();
     let stored = LibraryEdit::Stored {
-        bucket: address.clone(),
+        backup: address.clone(),
         originals: vec![id],
         generation: 0,
         verified_ms: now_ms(),
@@ -66,11 +66,11 @@ async fn an_upload_is_waited_for_without_filling_the_ledger() {
     ] {
         send(&backup, vec![edit.encode()]).await.unwrap();
     }
-    let bucket = SettingsChange {
-        bucket: Some(Some(address.clone())),
+    let store = SettingsChange {
+        backup: Some(Some(address.clone())),
         ..SettingsChange::default()
     };
-    record_settings(&backup, bucket).await.unwrap();
+    record_settings(&backup, store).await.unwrap();
     assert!(first(&backup, &address).await.unwrap().is_some());
     let before = backup.node().tip().height;
     let next = Purging::default().round(&backup).await.unwrap();

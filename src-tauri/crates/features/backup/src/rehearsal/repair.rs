@@ -2,8 +2,8 @@
 
 use bytes::Bytes;
 use kinfolio_backup_branches::segments::{decode, following, intact};
-use kinfolio_backup_branches::{self as branches, Entries, Entry, Fork, Part, bucket_error};
-use kinfolio_backup_store::{Bucket, LedgerFile, StoredCopy};
+use kinfolio_backup_branches::{self as branches, Entries, Entry, Fork, Part, store_error};
+use kinfolio_backup_store::{BackupStore, LedgerFile, StoredCopy};
 use kinfolio_core::error::Result;
 use kinfolio_node::{Excerpt, Height};
 
@@ -23,11 +23,11 @@ struct Copies<'a> {
 }
 
 impl<'a> Copies<'a> {
-    async fn read(bucket: &Bucket, file: LedgerFile<'a>) -> Result<Self> {
+    async fn read(store: &BackupStore, file: LedgerFile<'a>) -> Result<Self> {
         Ok(Self {
             file,
-            first: bucket.first_copies(file).await.map_err(bucket_error)?,
-            spare: bucket.spare_copy(file).await.map_err(bucket_error)?,
+            first: store.first_copies(file).await.map_err(store_error)?,
+            spare: store.spare_copy(file).await.map_err(store_error)?,
         })
     }
 
@@ -53,7 +53,7 @@ impl<'a> Copies<'a> {
     /// Writes `good` wherever a copy is missing or not intact.
     async fn repair(
         &self,
-        bucket: &Bucket,
+        store: &BackupStore,
         good: Bytes,
         is_intact: impl Fn(&Bytes) -> bool,
         rehearsed: &mut Rehearsed,
@@ -61,19 +61,19 @@ impl<'a> Copies<'a> {
         rehearsed.files += 1;
         for copy in self.first.iter().chain(&self.spare) {
             if !copy.bytes.as_ref().is_some_and(&is_intact) {
-                let written = bucket.rewrite(copy, good.clone()).await;
-                written.map_err(bucket_error)?;
+                let written = store.rewrite(copy, good.clone()).await;
+                written.map_err(store_error)?;
                 rehearsed.repaired += 1;
             }
         }
         if self.first.is_empty() {
-            let created = bucket.create_file(self.file, good).await;
-            created.map_err(bucket_error)?;
+            let created = store.create_file(self.file, good).await;
+            created.map_err(store_error)?;
             rehearsed.repaired += 1;
         } else if self.spare.is_none() {
             // Older versions write none, so this is no damage.
-            let created = bucket.create_spare(self.file, good).await;
-            created.map_err(bucket_error)?;
+            let created = store.create_spare(self.file, good).await;
+            created.map_err(store_error)?;
         }
         Ok(())
     }
@@ -81,25 +81,25 @@ impl<'a> Copies<'a> {
 
 /// Repairs the entries that list the branches. Those that are lost are written again by the devices that they were
 /// about, under new numbers.
-pub(super) async fn entries(bucket: &Bucket, rehearsed: &mut Rehearsed) -> Result<()> {
+pub(super) async fn entries(store: &BackupStore, rehearsed: &mut Rehearsed) -> Result<()> {
     let mut entries = Entries::default();
-    entries.read_on(bucket, true).await?;
+    entries.read_on(store, true).await?;
     for file in entries.files() {
         let is_intact = |bytes: &Bytes| match file {
             LedgerFile::Fork(_) => serde_json::from_slice::<Fork>(bytes).is_ok(),
             _ => serde_json::from_slice::<Entry>(bytes).is_ok(),
         };
-        let copies = Copies::read(bucket, file).await?;
+        let copies = Copies::read(store, file).await?;
         let good = copies.contents().find(|bytes| is_intact(bytes)).cloned();
         if good.is_none() {
             copies.ensure_read()?;
         }
         let good = match (good, file) {
             (Some(good), _) => good,
-            (None, LedgerFile::Fork(_)) => branches::encode(bucket, &Fork::nothing())?,
-            (None, _) => branches::encode(bucket, &Entry::nothing())?,
+            (None, LedgerFile::Fork(_)) => branches::encode(store, &Fork::nothing())?,
+            (None, _) => branches::encode(store, &Entry::nothing())?,
         };
-        copies.repair(bucket, good, is_intact, rehearsed).await?;
+        copies.repair(store, good, is_intact, rehearsed).await?;
     }
     Ok(())
 }
@@ -108,17 +108,21 @@ pub(super) async fn entries(bucket: &Bucket, rehearsed: &mut Rehearsed) -> Resul
 /// after about `files_max` files.
 pub(super) async fn segments(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     files_max: u64,
     rehearsed: &mut Rehearsed,
 ) -> Result<bool> {
-    let parts = own_parts(backup, bucket);
-    let saved = backup.link().knowledge.of(&bucket.to_string()).rehearsed_to;
+    let parts = own_parts(backup, store);
+    let saved = backup
+        .connection()
+        .knowledge
+        .of(&store.to_string())
+        .rehearsed_to;
     let is_saved = |part: &Part| saved.as_ref().filter(|saved| saved.0 == part.name());
     let first = parts.iter().position(|part| is_saved(part).is_some());
     for part in &parts[first.unwrap_or(0)..] {
         let start = is_saved(part).map_or((0, part.from), |saved| (saved.1, saved.2));
-        if !of_part(backup, bucket, part, start, files_max, rehearsed).await? {
+        if !of_part(backup, store, part, start, files_max, rehearsed).await? {
             return Ok(false);
         }
     }
@@ -127,7 +131,7 @@ pub(super) async fn segments(
 
 async fn of_part(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     part: &Part,
     (first, mut next): (u64, Height),
     files_max: u64,
@@ -140,20 +144,20 @@ async fn of_part(
             break;
         }
         if number > first && number % SAVE_EVERY == 0 {
-            let knowledge = &backup.link().knowledge;
+            let knowledge = &backup.connection().knowledge;
             let place = (part.name(), number, next);
-            knowledge.change(&bucket.to_string(), |known| {
+            knowledge.change(&store.to_string(), |known| {
                 known.rehearsed_to = Some(place);
             })?;
             if rehearsed.files >= files_max {
                 return Ok(false);
             }
         }
-        let copies = Copies::read(bucket, LedgerFile::Segment(folder.as_deref(), number)).await?;
+        let copies = Copies::read(store, LedgerFile::Segment(folder.as_deref(), number)).await?;
         let mut intact = Vec::new();
         let mut is_ahead = false;
         for bytes in copies.contents() {
-            let excerpt = decode(bucket, number, bytes.clone())?;
+            let excerpt = decode(store, number, bytes.clone())?;
             let excerpt = excerpt.filter(|one| one.household() == household);
             let known_end = part.to.unwrap_or(backup.node().tip().height) + 1;
             is_ahead |= excerpt.as_ref().is_some_and(|one| one.end() > known_end);
@@ -171,12 +175,12 @@ async fn of_part(
                     copies.ensure_read()?;
                 }
                 let is_missing = copies.first.is_empty() && copies.spare.is_none();
-                rebuilt(backup, bucket, part, (number, next), is_missing).await?
+                rebuilt(backup, store, part, (number, next), is_missing).await?
             }
         };
         let Some((end, good)) = good else { break };
         let is_intact = |bytes: &Bytes| intact.iter().any(|(_, one)| one == bytes);
-        copies.repair(bucket, good, is_intact, rehearsed).await?;
+        copies.repair(store, good, is_intact, rehearsed).await?;
         next = next.max(end);
     }
     Ok(true)
@@ -190,7 +194,7 @@ fn begins(excerpt: &Excerpt) -> Height {
 /// next intact segment. `None` at the end of the branch, and if this device lacks these blocks.
 async fn rebuilt(
     backup: &Backup,
-    bucket: &Bucket,
+    store: &BackupStore,
     part: &Part,
     (number, next): (u64, Height),
     is_missing: bool,
@@ -198,9 +202,9 @@ async fn rebuilt(
     let mut later = number;
     let mut end = None;
     while end.is_none()
-        && let Some(found) = following(bucket, part, later).await?
+        && let Some(found) = following(store, part, later).await?
     {
-        let excerpts = intact(bucket, part, found, true).await?.unwrap_or_default();
+        let excerpts = intact(store, part, found, true).await?.unwrap_or_default();
         (later, end) = (found, excerpts.iter().map(begins).min());
     }
     if is_missing && later == number {
@@ -212,7 +216,7 @@ async fn rebuilt(
     let tip = backup.node().tip().height;
     // Otherwise another device may have written the file, with blocks that this one lacks.
     let is_own = backup.node().status().quorum
-        || noted(backup, bucket, part).is_some_and(|noted| noted.last >= number);
+        || noted(backup, store, part).is_some_and(|noted| noted.last >= number);
     let from = match to {
         Some(to) if to > tip => return Ok(None),
         Some(to) => next.min(to),

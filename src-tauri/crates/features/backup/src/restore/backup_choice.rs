@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use kinfolio_backup_store::Bucket;
+use kinfolio_backup_store::BackupStore;
 use kinfolio_catalog::{LibraryEdit, SettingsChange, library_edits};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::tasks::power;
@@ -14,10 +14,15 @@ use kinfolio_node::{Node, Positions};
 use crate::Backup;
 use crate::local::LocalFile;
 
-/// Saves this bucket as the backup of the library in `root`, if a pending edit has chosen a backup. So may an edit
+/// Saves this backup as the backup of the library in `root`, if a pending edit has chosen a backup. So may an edit
 /// that is missing.
-pub(super) async fn keep(root: &Path, node: &Node, bucket: &Bucket, has_gap: bool) -> Result<()> {
-    let chooses = |edit| matches!(edit, LibraryEdit::Settings(change) if change.bucket.is_some());
+pub(super) async fn keep(
+    root: &Path,
+    node: &Node,
+    store: &BackupStore,
+    has_gap: bool,
+) -> Result<()> {
+    let chooses = |edit| matches!(edit, LibraryEdit::Settings(change) if change.backup.is_some());
     let mut is_chosen = has_gap;
     for stored in node
         .waiting(Positions::new())
@@ -30,7 +35,7 @@ pub(super) async fn keep(root: &Path, node: &Node, bucket: &Bucket, has_gap: boo
             .map_err(|error| LibraryError::Node(node.unreadable_batch(error)))?;
         is_chosen |= library_edits(&batch).any(chooses);
     }
-    let choice = is_chosen.then(|| (bucket.to_string(), bucket.is_encrypted()));
+    let choice = is_chosen.then(|| (store.to_string(), store.is_encrypted()));
     LocalFile::read(root).change(|local| local.restored_from = choice)
 }
 
@@ -44,12 +49,12 @@ impl Worker<Backup> for RecordingBackupChoice {
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let _alone = backup.state.choosing.lock().await;
-        if let Some((address, is_encrypted)) = backup.link().local().get().restored_from
+        if let Some((address, is_encrypted)) = backup.connection().local().get().restored_from
             && backup.may_record()
         {
             let change = SettingsChange {
-                bucket: Some(Some(address)),
-                bucket_encrypted: Some(is_encrypted),
+                backup: Some(Some(address)),
+                backup_encrypted: Some(is_encrypted),
                 ..SettingsChange::default()
             };
             send(
@@ -58,7 +63,7 @@ impl Worker<Backup> for RecordingBackupChoice {
             )
             .await?;
             backup
-                .link()
+                .connection()
                 .local()
                 .change(|local| local.restored_from = None)?;
         }

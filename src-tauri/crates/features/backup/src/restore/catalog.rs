@@ -1,12 +1,12 @@
-//! Builds the catalogue while the ledger is restored: from a checkpoint in the bucket and the
+//! Builds the catalogue while the ledger is restored: from a checkpoint in the backup and the
 //! blocks after it, or from all blocks if no checkpoint can be used. The checkpoint is not verified
 //! here. The library does that after it is opened, as with a checkpoint from another device.
 
 use std::{fs, io};
 
 use futures_util::TryStreamExt;
-use kinfolio_backup_branches::bucket_error;
-use kinfolio_backup_store::Bucket;
+use kinfolio_backup_branches::store_error;
+use kinfolio_backup_store::BackupStore;
 use kinfolio_catalog::{Catalog, CheckpointError};
 use kinfolio_common::files;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
@@ -23,7 +23,7 @@ use crate::checkpoint_manifest::{CheckpointManifest, last_manifest, read_manifes
 /// Most blocks applied in one transaction.
 const BLOCKS_PER_STEP: usize = 64;
 
-/// How many checkpoints are tried, the latest first. The bucket keeps this many.
+/// How many checkpoints are tried, the latest first. The backup keeps this many.
 const TRIED_MAX: u64 = 2;
 
 /// A catalogue that includes the whole restored ledger.
@@ -37,14 +37,14 @@ pub(super) struct Made {
 /// this also builds most of the search index.
 pub(super) async fn make(
     layout: &Layout,
-    bucket: &Bucket,
+    store: &BackupStore,
     taken: &RestoredBlocks,
     mut come: watch::Receiver<Come>,
 ) -> Result<Made> {
     let begun = come.wait_for(Option::is_some).await;
     let household = begun.ok().and_then(|begun| *begun);
     if let Some((household, _)) = household
-        && let Some(manifest) = given(layout, bucket, household).await
+        && let Some(manifest) = given(layout, store, household).await
     {
         match on_top(layout, &manifest, taken, come.clone()).await {
             Ok(catalog) => {
@@ -54,7 +54,7 @@ pub(super) async fn make(
                 });
             }
             Err(error) => {
-                tracing::warn!(%error, %bucket, height = manifest.tip.height, "cannot use the checkpoint in the bucket; replaying the whole ledger");
+                tracing::warn!(%error, bucket = %store, height = manifest.tip.height, "cannot use the checkpoint in the bucket; replaying the whole ledger");
                 clear(layout)?;
             }
         }
@@ -71,19 +71,19 @@ pub(super) async fn make(
 /// used; then there is no catalogue.
 async fn given(
     layout: &Layout,
-    bucket: &Bucket,
+    store: &BackupStore,
     household: HouseholdId,
 ) -> Option<CheckpointManifest> {
-    let last = last_manifest(bucket, None).await;
+    let last = last_manifest(store, None).await;
     let last = last.unwrap_or_else(|error| {
         tracing::warn!(%error, "cannot look for checkpoints; replaying the whole ledger");
         None
     })?;
     for number in (0..=last).rev().take(TRIED_MAX as usize) {
-        match fetch(layout, bucket, household, number).await {
+        match fetch(layout, store, household, number).await {
             Ok(manifest) => return Some(manifest),
             Err(error) => {
-                tracing::warn!(%error, %bucket, number, "cannot use a checkpoint in the bucket");
+                tracing::warn!(%error, bucket = %store, number, "cannot use a checkpoint in the bucket");
             }
         }
     }
@@ -93,12 +93,12 @@ async fn given(
 /// Creates the catalogue from a checkpoint.
 async fn fetch(
     layout: &Layout,
-    bucket: &Bucket,
+    store: &BackupStore,
     household: HouseholdId,
     number: u64,
 ) -> Result<CheckpointManifest> {
     let damaged = |why| LibraryError::Checkpoint(CheckpointError::Damaged(why));
-    let manifest = read_manifest(bucket, number).await?;
+    let manifest = read_manifest(store, number).await?;
     let manifest = manifest.ok_or(damaged("its manifest cannot be read"))?;
     if manifest.household != household {
         return Err(damaged("it belongs to another household"));
@@ -107,8 +107,8 @@ async fn fetch(
         let found = manifest.format;
         return Err(LibraryError::Checkpoint(CheckpointError::Format { found }));
     }
-    let bytes = bucket.content(manifest.content()).await;
-    let bytes = bytes.map_err(bucket_error)?;
+    let bytes = store.content(manifest.content()).await;
+    let bytes = bytes.map_err(store_error)?;
     let mut pieces = bytes.map_err(io::Error::other);
     let height = receive(&layout.catalog(), &mut pieces).await?;
     if height != manifest.tip.height {

@@ -1,11 +1,11 @@
-//! If several devices are restored from the same bucket, only one of them may continue the
-//! household: the first one whose epoch is recorded in the bucket. Later ones get an error that
+//! If several devices are restored from the same backup, only one of them may continue the
+//! household: the first one whose epoch is recorded in the backup. Later ones get an error that
 //! names it.
 //!
 //! A restored device also may not continue while another device still writes to the ledger that it
 //! would leave. That device is not lost.
 //!
-//! Epochs that the bucket already listed when this device was restored do not count. The user who
+//! Epochs that the backup already listed when this device was restored do not count. The user who
 //! restores again, after a restored device is lost too, knows about those.
 
 use std::io;
@@ -16,7 +16,7 @@ use kinfolio_backup_branches::segments::intact;
 use kinfolio_backup_branches::{
     Entry, Part, What, create as create_epoch, entries_at as epochs_at,
 };
-use kinfolio_backup_store::{Bucket, LedgerFile};
+use kinfolio_backup_store::{BackupStore, LedgerFile};
 use kinfolio_core::error::{LibraryError, Result, node_error};
 use kinfolio_core::folder::layout::Layout;
 use kinfolio_node::{
@@ -29,7 +29,7 @@ use crate::marker::DiskError;
 use crate::origin::{Noted, name};
 use crate::segment_position::last_segment;
 
-/// Checks with the bucket that the library in `root` was restored from.
+/// Checks with the backup that the library in `root` was restored from.
 pub struct ContinuationCheck {
     root: PathBuf,
 }
@@ -57,21 +57,21 @@ impl ContinuationCheck {
                 "cannot check whether another device has already continued this household, because the backup that this device was restored from fails: {error}. Nothing was changed. If that backup is permanently gone, run `kinfolio devices recover` to continue without this check"
             ))
         };
-        let (noted, bucket) = self.open(new_epoch.household).await.map_err(unasked)?;
-        let since = written_since(&noted, &bucket, &new_epoch).await;
+        let (noted, store) = self.open(new_epoch.household).await.map_err(unasked)?;
+        let since = written_since(&noted, &store, &new_epoch).await;
         if let Some(height) = since.map_err(unasked)? {
             return Err(PermissionError::Refused(format!(
                 "another device of this household is still in use: it has saved changes since this one was restored (up to block {height}). Nothing was changed here, because there would be two ledgers. To use this PC with it, run `kinfolio invite` there and `kinfolio join` here, in an empty folder. If that device is lost by now, run `kinfolio devices recover` here"
             )));
         }
-        let other = first_other(&noted, &bucket, &new_epoch).await;
+        let other = first_other(&noted, &store, &new_epoch).await;
         match other.map_err(unasked)? {
             None => Ok(()),
             Some(other) => Err(PermissionError::Refused(gone_on(&other.name))),
         }
     }
 
-    async fn open(&self, household: HouseholdId) -> Result<(Noted, Bucket)> {
+    async fn open(&self, household: HouseholdId) -> Result<(Noted, BackupStore)> {
         let layout = Layout::new(&self.root);
         let Some(noted) = Noted::read(&layout)? else {
             let gone = io::ErrorKind::NotFound.into();
@@ -81,15 +81,15 @@ impl ContinuationCheck {
             Ok(key) => Ok(seal_of(&key)),
             Err(error) => Err(node_error(&self.root, error)),
         };
-        let bucket = noted.open(&self.root, household, seal).await?;
-        if name(&bucket)
+        let store = noted.open(&self.root, household, seal).await?;
+        if name(&store)
             .await?
             .is_some_and(|name| !noted.is_disk(&name))
         {
-            let bucket = bucket.to_string();
-            return Err(DiskError::OtherOrigin { bucket }.into());
+            let store = store.to_string();
+            return Err(DiskError::OtherOrigin { store }.into());
         }
-        Ok((noted, bucket))
+        Ok((noted, store))
     }
 }
 
@@ -103,7 +103,7 @@ impl RestorePermission for ContinuationCheck {
 /// would leave.
 async fn written_since(
     noted: &Noted,
-    bucket: &Bucket,
+    store: &BackupStore,
     new_epoch: &NewEpoch,
 ) -> Result<Option<Height>> {
     let line = Part {
@@ -111,8 +111,8 @@ async fn written_since(
         from: 0,
         to: None,
     };
-    let last = match last_segment(bucket, &line, None).await? {
-        Some(last) => intact(bucket, &line, last, false)
+    let last = match last_segment(store, &line, None).await? {
+        Some(last) => intact(store, &line, last, false)
             .await?
             .unwrap_or_default()
             .pop(),
@@ -123,11 +123,11 @@ async fn written_since(
     Ok((height > noted.height).then_some(height))
 }
 
-/// Records this epoch in the bucket, unless another device has recorded one since the restore. Then
+/// Records this epoch in the backup, unless another device has recorded one since the restore. Then
 /// returns that one.
 async fn first_other(
     noted: &Noted,
-    bucket: &Bucket,
+    store: &BackupStore,
     new_epoch: &NewEpoch,
 ) -> Result<Option<Entry>> {
     let mut number = noted.told;
@@ -149,7 +149,7 @@ async fn first_other(
         begun && told.household == own.household
     };
     loop {
-        let told = epochs_at(bucket, number).await?;
+        let told = epochs_at(store, number).await?;
         // Without conditional writes, the other's entry may stand beside this device's.
         if let Some(rival) = told.iter().find(is_rival) {
             return Ok(Some(rival.clone()));
@@ -159,7 +159,7 @@ async fn first_other(
         }
         if !told.is_empty() {
             number += 1;
-        } else if create_epoch(bucket, LedgerFile::Epoch(number), &own).await? {
+        } else if create_epoch(store, LedgerFile::Epoch(number), &own).await? {
             return Ok(None);
         }
     }

@@ -116,17 +116,19 @@ pub(super) async fn close_access(
         on.tokens.insert(hash, Some(token));
     }
     for (name, album) in view.albums()? {
-        for (hash, link) in album.links {
+        for (hash, connection) in album.links {
             off.albums
-                .push((name.clone(), AlbumSetting::Link(hash, None)));
-            on.albums
-                .push((name.clone(), AlbumSetting::Link(hash, Some(link))));
+                .push((name.clone(), AlbumSetting::BackupConnection(hash, None)));
+            on.albums.push((
+                name.clone(),
+                AlbumSetting::BackupConnection(hash, Some(connection)),
+            ));
         }
     }
     // These belong to the devices and the backup of that time.
     let later = later.into_iter().map(|change| SettingsChange {
-        bucket: None,
-        bucket_encrypted: None,
+        backup: None,
+        backup_encrypted: None,
         placements: Default::default(),
         secrets_version: None,
         ..change

@@ -1,13 +1,13 @@
-//! Restores the chain from the bucket: its segments in order, with some read ahead, and the last block, which may
-//! exist only in the bucket's vote. It ends before the first block that is missing or does not fit.
+//! Restores the chain from the backup: its segments in order, with some read ahead, and the last block, which may
+//! exist only in the backup's vote. It ends before the first block that is missing or does not fit.
 
 use std::path::Path;
 
 use futures_util::{StreamExt, stream};
 use kinfolio_backup_branches::joining::Gap;
 use kinfolio_backup_branches::segments::{self, SegmentError, following, intact};
-use kinfolio_backup_branches::{Part, as_bucket_error, bucket_error};
-use kinfolio_backup_store::Bucket;
+use kinfolio_backup_branches::{Part, as_store_error, store_error};
+use kinfolio_backup_store::BackupStore;
 use kinfolio_core::error::{LibraryError, Result, node_error};
 use kinfolio_messages::Message;
 use kinfolio_node::{Excerpt, Height, HouseholdId, NodeError, Restoring, Voted};
@@ -35,11 +35,11 @@ pub(super) struct Chain {
     pub(super) notes: Vec<String>,
 }
 
-/// Builds the ledger from the bucket's segments, along the parts that lead to the newest branch, and reports each
+/// Builds the ledger from the backup's segments, along the parts that lead to the newest branch, and reports each
 /// step to `come`.
 pub(super) async fn restore(
     root: &Path,
-    (bucket, parts): (&Bucket, &[Part]),
+    (store, parts): (&BackupStore, &[Part]),
     mut restoring: Restoring,
     come: watch::Sender<Come>,
     progress: &(dyn Fn(u64) + Sync),
@@ -47,7 +47,7 @@ pub(super) async fn restore(
     let mut chain = Chain::default();
     for part in parts {
         let end;
-        (restoring, end) = stretch(root, (bucket, part), restoring, &come, progress).await?;
+        (restoring, end) = stretch(root, (store, part), restoring, &come, progress).await?;
         let next = restoring.next();
         chain.parts.extend((next > part.from).then_some(*part));
         if let End::Gap(number) = end {
@@ -75,7 +75,7 @@ pub(super) async fn restore(
     } else if chain.stop.is_none() {
         chain
             .notes
-            .extend(take_voted(root, bucket, &mut restoring).await?);
+            .extend(take_voted(root, store, &mut restoring).await?);
     }
     let height = restoring.next().checked_sub(1);
     come.send_replace(restoring.household().zip(height));
@@ -83,18 +83,18 @@ pub(super) async fn restore(
     Ok((restoring, chain))
 }
 
-/// Adds the block after the last segment if the bucket's vote shows that it was decided. Otherwise
+/// Adds the block after the last segment if the backup's vote shows that it was decided. Otherwise
 /// returns a message about what may be missing.
 async fn take_voted(
     root: &Path,
-    bucket: &Bucket,
+    store: &BackupStore,
     restoring: &mut Restoring,
 ) -> Result<Option<String>> {
     let Some(vote) = restoring.last_vote() else {
         return Ok(None);
     };
-    let register = bucket.register(&vote.voter.to_string(), &vote.name).await;
-    let Some((register, _)) = register.map_err(bucket_error)? else {
+    let register = store.register(&vote.voter.to_string(), &vote.name).await;
+    let Some((register, _)) = register.map_err(store_error)? else {
         return Ok(None);
     };
     let block = restoring.next();
@@ -123,13 +123,13 @@ enum End {
 /// Adds the blocks of one part.
 async fn stretch(
     root: &Path,
-    (bucket, part): (&Bucket, &Part),
+    (store, part): (&BackupStore, &Part),
     mut restoring: Restoring,
     come: &watch::Sender<Come>,
     progress: &(dyn Fn(u64) + Sync),
 ) -> Result<(Restoring, End)> {
     let segments = stream::iter(0..).map(|number| async move {
-        let read = intact(bucket, part, number, true).await;
+        let read = intact(store, part, number, true).await;
         (number, read)
     });
     let mut segments = Box::pin(segments.buffered(AHEAD));
@@ -138,7 +138,7 @@ async fn stretch(
         let Some(mut excerpts) = read.map_err(|error| broken(blocks, error))? else {
             let is_end = part.to.is_none()
                 && blocks > part.from
-                && following(bucket, part, number).await?.is_none();
+                && following(store, part, number).await?.is_none();
             return Ok((
                 restoring,
                 if is_end { End::Whole } else { End::Gap(number) },
@@ -147,7 +147,7 @@ async fn stretch(
         let mut end;
         (restoring, end) = take(root, restoring, excerpts.pop(), part.to).await?;
         if end.is_none() {
-            let spare = segments::spare(bucket, part, number).await?;
+            let spare = segments::spare(store, part, number).await?;
             (restoring, end) = take(root, restoring, spare, part.to).await?;
         }
         let Some(end) = end else {
@@ -156,7 +156,7 @@ async fn stretch(
         come.send_replace(restoring.household().zip(restoring.next().checked_sub(1)));
         progress(restoring.next());
         if let Some(to) = part.to.filter(|&to| restoring.next() > to) {
-            let goes_on = end > to + 1 || segments::has(bucket, part, number + 1).await?;
+            let goes_on = end > to + 1 || segments::has(store, part, number + 1).await?;
             return Ok((restoring, if goes_on { End::GoesOn } else { End::Whole }));
         }
     }
@@ -196,9 +196,9 @@ async fn take(
 }
 
 /// A segment that is archived, or that needs a newer version, can be had later. So it stops the restore, and the error
-/// says how many blocks before it are valid. Errors about the bucket as a whole are returned unchanged.
+/// says how many blocks before it are valid. Errors about the backup as a whole are returned unchanged.
 fn broken(blocks: u64, error: LibraryError) -> LibraryError {
-    let is_about_one = as_bucket_error(&error).is_some_and(|error| !error.is_about_all())
+    let is_about_one = as_store_error(&error).is_some_and(|error| !error.is_about_all())
         || error.of_feature::<SegmentError>().is_some();
     if !is_about_one {
         return error;

@@ -6,7 +6,7 @@ use std::path::Path;
 
 use kinfolio_backup_branches::Entries;
 use kinfolio_backup_branches::joining::{Adopter, Others, Own, WaitReason};
-use kinfolio_backup_store::{Bucket, OriginalId};
+use kinfolio_backup_store::{BackupStore, OriginalId};
 use kinfolio_catalog::{Catalog, FileHash, HistoryEvent, ImportId, LibraryEdit, PhotoChange, View};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::gate::Gate;
@@ -40,7 +40,7 @@ pub(super) struct Source<'a> {
     pub(super) root: &'a Path,
     pub(super) node: &'a Node,
     pub(super) catalog: &'a Catalog,
-    pub(super) bucket: &'a Bucket,
+    pub(super) store: &'a BackupStore,
     pub(super) own: Own<'a>,
 }
 
@@ -53,7 +53,7 @@ impl Source<'_> {
     ) -> Result<Rest> {
         let root = self.root;
         let node = self.node;
-        let bucket = self.bucket;
+        let store = self.backup;
         let mut others = Others::default();
         others.entries = entries;
         let restored = self.catalog.view()?;
@@ -62,19 +62,19 @@ impl Source<'_> {
         }
         let gate = Gate::without_index(restored.clone(), node.status().device.id);
         let mut adopter = Adopter::new(node, gate);
-        others.join_all(&mut adopter, bucket, &self.own).await?;
-        let pending = take_for_restore(node, &restored, bucket).await?;
+        others.join_all(&mut adopter, store, &self.own).await?;
+        let pending = take_for_restore(node, &restored, store).await?;
         drop(restored);
         let strangers = pending.strangers();
         others
-            .join_bundles(&mut adopter, bucket, &self.own, &strangers)
+            .join_bundles(&mut adopter, store, &self.own, &strangers)
             .await?;
-        let mut found = unrecorded::find(bucket, &self.view().await?, &others).await?;
+        let mut found = unrecorded::find(store, &self.view().await?, &others).await?;
         if !found.branches.is_empty() {
             others.entries.all.append(&mut found.branches);
-            others.join_all(&mut adopter, bucket, &self.own).await?;
+            others.join_all(&mut adopter, store, &self.own).await?;
             others
-                .join_bundles(&mut adopter, bucket, &self.own, &strangers)
+                .join_bundles(&mut adopter, store, &self.own, &strangers)
                 .await?;
         }
         drop(adopter);
@@ -114,7 +114,7 @@ impl Source<'_> {
         let waiting = waiting(&view, &others)?;
         drop(view);
         if !self.own.parts.is_empty() {
-            backup_choice::keep(root, node, bucket, has_gap).await?;
+            backup_choice::keep(root, node, store, has_gap).await?;
         }
         left_out.extend(waiting);
         let mut update = self.catalog.update()?;
@@ -172,7 +172,7 @@ impl Source<'_> {
             {
                 continue;
             }
-            if !unrecorded::download(self.root, self.bucket, (object, size)).await? {
+            if !unrecorded::download(self.root, self.backup, (object, size)).await? {
                 let sentence = messages::UNRECORDED_DAMAGED.with("id", id);
                 sentences.extend((!is_known).then_some(sentence));
                 continue;

@@ -4,8 +4,8 @@ use std::path::Path;
 
 use futures_util::{StreamExt, TryStreamExt, stream};
 use kinfolio_backup_branches::joining::Others;
-use kinfolio_backup_branches::{Entry, What, bucket_error};
-use kinfolio_backup_store::{Bucket, LedgerFile, OriginalId, StrayContent};
+use kinfolio_backup_branches::{Entry, What, store_error};
+use kinfolio_backup_store::{BackupStore, LedgerFile, OriginalId, StrayContent};
 use kinfolio_catalog::{Cursor, FileHash, ImportId, LibraryEdit, PhotoAdded, View};
 use kinfolio_core::error::{Result, original_error, preview_error};
 use kinfolio_core::household::settings::zone_of;
@@ -36,8 +36,8 @@ pub(super) struct Unrecorded {
 }
 
 /// Lists the backup, and reads the objects that neither `view` nor the known branches explain.
-pub(super) async fn find(bucket: &Bucket, view: &View, others: &Others) -> Result<Unrecorded> {
-    let mut expected = bucket.expected();
+pub(super) async fn find(store: &BackupStore, view: &View, others: &Others) -> Result<Unrecorded> {
+    let mut expected = store.expected();
     block_in_place(|| {
         for id in view.changes(Cursor::default(), usize::MAX)?.0 {
             if view.contains_unpurged(&id)? {
@@ -56,11 +56,11 @@ pub(super) async fn find(bucket: &Bucket, view: &View, others: &Others) -> Resul
         (0..segments).for_each(|one| expected.file(LedgerFile::Segment(folder.as_deref(), one)));
         generations = generations.max(end.saturating_add(LOST_BLOCKS_MAX).min(1 << 24));
     }
-    let strays = stream::iter(expected.strays().await.map_err(bucket_error)?);
-    let contents = strays.map(|stray| async move { bucket.identify(&stray, generations).await });
+    let strays = stream::iter(expected.strays().await.map_err(store_error)?);
+    let contents = strays.map(|stray| async move { store.identify(&stray, generations).await });
     let mut contents = Box::pin(contents.buffer_unordered(AT_ONCE));
     let mut found = Unrecorded::default();
-    while let Some(content) = contents.try_next().await.map_err(bucket_error)? {
+    while let Some(content) = contents.try_next().await.map_err(store_error)? {
         match content {
             StrayContent::Original(id, size) => found.originals.push((id, size)),
             StrayContent::Ledger(bytes) => {
@@ -98,13 +98,13 @@ fn entry_for(excerpt: &Excerpt) -> Option<Entry> {
 /// Downloads an original into the library in `root`. Returns false if it is damaged.
 pub(super) async fn download(
     root: &Path,
-    bucket: &Bucket,
+    store: &BackupStore,
     (id, size): (OriginalId, u64),
 ) -> Result<bool> {
     let originals = OriginalStore::open(root).map_err(|error| original_error(root, error))?;
-    let bytes = match bucket.original(id, size).await {
+    let bytes = match store.original(id, size).await {
         Err(error) if !error.is_about_all() => return Ok(false),
-        bytes => bytes.map_err(bucket_error)?,
+        bytes => bytes.map_err(store_error)?,
     };
     let mut failure = None;
     let bytes = bytes.map_err(|error| {
@@ -116,7 +116,7 @@ pub(super) async fn download(
     match (stored, failure) {
         (Ok(_), _) => Ok(true),
         (Err(_), Some(error)) if !error.is_about_all() => Ok(false),
-        (Err(_), Some(error)) => Err(bucket_error(error)),
+        (Err(_), Some(error)) => Err(store_error(error)),
         (Err(error), None) => Err(original_error(root, error)),
     }
 }

@@ -126,7 +126,7 @@ pub(super) async fn renew(backup: &Backup, held: &[Claimed]) -> Result<()> {
 }
 
 /// The name of the task that stores an original. It changes with each generation, and each time the
-/// bucket has lost the original.
+/// backup has lost the original.
 pub(crate) fn task(id: FileHash, generation: Height, address: &str, lost: u64) -> Result<TaskName> {
     let mut name = match generation {
         0 => format!("store original {id} in {address}"),

@@ -8,16 +8,16 @@ use futures_util::{StreamExt, TryStreamExt, stream};
 use kinfolio_catalog::Role;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 
-use super::{Export, Place};
+use super::{Destination, Export};
 use crate::copy::{Content, PhotoCopy};
 use crate::details::{Details, is_another_programs, with_ending};
 use crate::disk::{expect_disk, set_time, write_error};
 use crate::error::ExportError;
 use crate::existing::{Existing, embedded_kind};
-use crate::part::Part;
+use crate::part::TemporaryFile;
 
 impl Export<'_> {
-    pub(super) async fn write(&mut self, copy: &PhotoCopy, places: &[&Place]) -> Result<()> {
+    pub(super) async fn write(&mut self, copy: &PhotoCopy, places: &[&Destination]) -> Result<()> {
         let details = self.details(copy).await?;
         let photo = &copy.photo;
         let embeds = self.request.embed && matches!(copy.content, Content::Original);
@@ -97,7 +97,7 @@ impl Export<'_> {
 
     /// Creates the folder. Once the disk was full, files that are too large are skipped, while smaller ones may still
     /// fit.
-    async fn prepare(&self, place: &Place, size: u64) -> Result<()> {
+    async fn prepare(&self, place: &Destination, size: u64) -> Result<()> {
         let to = self.request.to.clone();
         let path = place.path.clone();
         let device = self.device;
@@ -119,7 +119,7 @@ impl Export<'_> {
         &mut self,
         copy: &PhotoCopy,
         embedded: Option<Bytes>,
-        place: &Place,
+        place: &Destination,
     ) -> Result<()> {
         let failed = |source| write_error(&place.path, source);
         let mut part = self.part(&place.path).await?;
@@ -188,9 +188,9 @@ impl Export<'_> {
         part.put(path).await.doing("write", path)
     }
 
-    async fn part(&self, path: &Path) -> Result<Part> {
+    async fn part(&self, path: &Path) -> Result<TemporaryFile> {
         let folder = path.parent().unwrap_or(&self.request.to);
-        Part::create(folder, self.progress.id())
+        TemporaryFile::create(folder, self.progress.id())
             .await
             .doing("write", path)
     }

@@ -19,7 +19,7 @@ use super::{Folder, Status};
 use crate::details::{Details, beside};
 use crate::disk::{set_time, write_error};
 use crate::names::Names;
-use crate::part::Part;
+use crate::part::TemporaryFile;
 use crate::{ExportError, ExportId, Exporter, Purpose, Template, copy, messages};
 
 /// Photos in one step.
@@ -246,7 +246,7 @@ impl Tree {
         photo: FileHash,
         path: &Path,
         content: FileHash,
-    ) -> Result<Option<(Part, PathBuf)>> {
+    ) -> Result<Option<(TemporaryFile, PathBuf)>> {
         let own = self.own.clone();
         let whole = self.root.join(path);
         let path = path.to_owned();
@@ -259,7 +259,7 @@ impl Tree {
         }
         // The name is always the same, so that a crash leaves at most one file behind, and only until the next one.
         let name = ExportId(std::array::from_fn(|at| exporter.device().0[at]));
-        let part = Part::replace(&self.root, name).await;
+        let part = TemporaryFile::replace(&self.root, name).await;
         Ok(Some((
             part.map_err(|error| write_error(&whole, error))?,
             whole,

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use kinfolio_catalog::{FileHash, View};
 use kinfolio_core::copies::copy_counts;
-use kinfolio_core::copies::safety::{Absent, Copies, CopyHolders, Place, Safety};
+use kinfolio_core::copies::safety::{Absent, Copies, CopyHolders, CopyLocation, Safety};
 use kinfolio_core::error::Result;
 use kinfolio_core::services::{BackupCopies, Presence};
 use kinfolio_environment::{now_ms, threads};
@@ -137,12 +137,12 @@ impl CurrentCopies {
             Presence::Connected(name)
                 if copies.in_backup(name).is_some() && !self.is_in_backup(id, size) =>
             {
-                (Place::Backup(name.clone()), messages::NOT_IN_BACKUP)
+                (CopyLocation::Backup(name.clone()), messages::NOT_IN_BACKUP)
             }
             // It may be any of the household's disks, after it was erased.
             Presence::Lacking => {
                 let absent = self.places.absent(copies, None).into_iter();
-                let disks = absent.filter(|one| matches!(one.place, Place::Backup(_)));
+                let disks = absent.filter(|one| matches!(one.place, CopyLocation::Backup(_)));
                 let latest = disks.max_by_key(|one| one.seen_ms)?;
                 (latest.place, messages::BACKUP_LACKING)
             }
@@ -167,10 +167,10 @@ impl CurrentCopies {
     }
 }
 
-fn leave_out(copies: &mut Copies, place: &Place) {
+fn leave_out(copies: &mut Copies, place: &CopyLocation) {
     match place {
-        Place::Device(device, _) => copies.devices.retain(|(one, _)| one != device),
-        Place::Backup(name) => copies.backups.retain(|(one, _)| one != name),
+        CopyLocation::Device(device, _) => copies.devices.retain(|(one, _)| one != device),
+        CopyLocation::Backup(name) => copies.backups.retain(|(one, _)| one != name),
     }
 }
 
@@ -178,10 +178,10 @@ fn leave_out(copies: &mut Copies, place: &Place) {
 fn last_seen(absent: &Absent) -> Option<Message> {
     let day = Timestamp::from_millisecond(absent.seen_ms?).ok()?;
     let message = match (&absent.place, absent.is_overdue) {
-        (Place::Device(_, name), false) => messages::SECOND_ON_DEVICE.with("device", name),
-        (Place::Device(_, name), true) => messages::DEVICE_OVERDUE.with("device", name),
-        (Place::Backup(_), false) => messages::SECOND_IN_BACKUP.into(),
-        (Place::Backup(_), true) => messages::BACKUP_OVERDUE.into(),
+        (CopyLocation::Device(_, name), false) => messages::SECOND_ON_DEVICE.with("device", name),
+        (CopyLocation::Device(_, name), true) => messages::DEVICE_OVERDUE.with("device", name),
+        (CopyLocation::Backup(_), false) => messages::SECOND_IN_BACKUP.into(),
+        (CopyLocation::Backup(_), true) => messages::BACKUP_OVERDUE.into(),
     };
     Some(message.with("day", day.strftime("%Y-%m-%d")))
 }

@@ -42,7 +42,7 @@ pub(super) async fn follow_up(ingest: &Ingest, awaited: HashSet<FileHash>) -> Re
         );
         let lost = LibraryEdit::Lost {
             originals: originals.to_vec(),
-            bucket: None,
+            backup: None,
         };
         send(ingest, vec![lost.encode()]).await?;
     }
@@ -103,7 +103,7 @@ fn judge(ingest: &Ingest, view: &View, awaited: &HashSet<FileHash>) -> Result<Fi
                 .wanted
                 .extend((!stores.originals.can_read(&substitute)).then_some(substitute));
         }
-        let has_copy = !recorded.devices.is_empty() || !recorded.buckets.is_empty();
+        let has_copy = !recorded.devices.is_empty() || !recorded.backups.is_empty();
         findings.wanted.extend(has_copy.then_some(id));
     }
     Ok(findings)

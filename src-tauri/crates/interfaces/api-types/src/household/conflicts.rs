@@ -46,8 +46,8 @@ impl SettingConflictBody {
     /// Converts one conflict and adds device names.
     pub fn new(conflict: &SettingConflict, names: &Names) -> Self {
         let (setting, name) = match &conflict.setting {
-            Setting::Bucket => ("bucket", None),
-            Setting::BucketEncrypted => ("bucket_encrypted", None),
+            Setting::Backup => ("bucket", None),
+            Setting::BackupEncrypted => ("bucket_encrypted", None),
             Setting::ScrubEvery => ("scrub_every", None),
             Setting::PruneAfter => ("prune_after", None),
             Setting::TimeZone => ("time_zone", None),

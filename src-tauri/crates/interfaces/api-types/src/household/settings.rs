@@ -122,9 +122,9 @@ impl HouseholdBody {
         let keepers = devices.iter().filter(|device| !is_bucket(device));
         Self {
             household,
-            bucket: settings.bucket.clone(),
+            bucket: settings.backup.clone(),
             bucket_voter: devices.iter().any(|device| is_bucket(&device)),
-            bucket_encrypted: settings.bucket_encrypted,
+            bucket_encrypted: settings.backup_encrypted,
             scrub_every: settings.scrub_every.to_string(),
             prune_after: settings
                 .prune_after
@@ -145,8 +145,8 @@ impl TryFrom<HouseholdChange> for SettingsChange {
         let placements = placements
             .map(|(device, placement)| Ok((value::<DeviceId>(device)?, placed(placement)?)));
         Ok(Self {
-            bucket: body.bucket,
-            bucket_encrypted: body.bucket_encrypted,
+            backup: body.bucket,
+            backup_encrypted: body.bucket_encrypted,
             scrub_every: body.scrub_every.as_deref().map(value).transpose()?,
             prune_after: body.prune_after.as_deref().map(prune_after).transpose()?,
             time_zone: body.time_zone,

@@ -124,7 +124,7 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
         let originals = restore::originals(library.backup(), show).await;
         let status = ledger::status(&library).await?;
         let as_of = restore::as_of_ms(library.backup());
-        let bucket = household::settings(library.core()).bucket;
+        let bucket = household::settings(library.core()).backup;
         library.close().await;
         match originals {
             // The library is opened again without the checkpoint and replays the whole ledger.

@@ -91,7 +91,7 @@ pub(crate) async fn choose_setting(
         return Err(LibraryError::from(HouseholdError::ConflictUnknown).into());
     };
     // A new bucket receives a copy of everything in the household.
-    if matches!(setting, Setting::Bucket | Setting::BucketEncrypted) {
+    if matches!(setting, Setting::Backup | Setting::BackupEncrypted) {
         caller.expect_token()?;
     }
     let settled = household::choose(&library, edit).await?;
@@ -130,7 +130,7 @@ pub(crate) async fn change_settings(
     let mut settled = None;
     // Remove the vote before the bucket changes, and grant it only after.
     if voter == Some(false) {
-        settled = Some(household::set_bucket_voter(&library, false).await?);
+        settled = Some(household::set_backup_voter(&library, false).await?);
     }
     if voter.is_none() && !is_about_disk && !allows_versions || change != SettingsChange::default()
     {
@@ -146,7 +146,7 @@ pub(crate) async fn change_settings(
         backup::replace_disk(library.backup(), Some(old).filter(|old| *old != "old")).await?;
     }
     if voter == Some(true) {
-        settled = Some(household::set_bucket_voter(&library, true).await?);
+        settled = Some(household::set_backup_voter(&library, true).await?);
     }
     Ok(Json(settled.unwrap_or(CommitState::Committed).into()))
 }

@@ -19,7 +19,7 @@ pub(crate) async fn claimed(State(library): State<Library>) -> Result<Json<Tasks
     let held = household_tasks::list(library.core()).await?;
     let root = library.core().layout().root();
     let described = |status: backup::Status| {
-        let failing = status.trouble.as_ref().and(status.bucket.as_ref());
+        let failing = status.trouble.as_ref().and(status.backup.as_ref());
         BucketBody {
             lacks_credentials: failing.map(|url| backup::credentials::are_missing(root, url)),
             ..status.into()

@@ -17,7 +17,7 @@ use crate::block::Block;
 use crate::id::Height;
 use crate::store::disk::index::Index;
 pub use crate::store::disk::reader::BlockReader;
-use crate::store::disk::reader::Place;
+use crate::store::disk::reader::FramePosition;
 use crate::store::end::{EndObserver, LogEnd};
 use crate::store::fault::{Damage, StoreError, io};
 use crate::store::files::{self, File, Files, SystemFiles};
@@ -251,7 +251,7 @@ impl Store for DiskStore {
         }
         for decision in decisions {
             let (offset, length) = decision.place;
-            let place = Place {
+            let place = FramePosition {
                 segment: self.number,
                 offset,
                 length,
@@ -379,7 +379,7 @@ fn replay_segment(
                 let (offset, length) = decision.place;
                 blocks.publish(
                     decision.block.height(),
-                    Place {
+                    FramePosition {
                         segment: number,
                         offset,
                         length,

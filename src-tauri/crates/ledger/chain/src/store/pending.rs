@@ -46,11 +46,11 @@ pub struct StoredBatch {
     pub summary: Summary,
     /// Whether it came from a bundle.
     pub is_carried: bool,
-    place: Place,
+    place: BatchStorage,
 }
 
 #[derive(Debug)]
-enum Place {
+enum BatchStorage {
     Log(LogFile, u64),
     Memory(Box<Batch>),
 }
@@ -65,10 +65,14 @@ struct LogFile {
 impl StoredBatch {
     /// A batch of a store that has no files.
     pub(super) fn in_memory(batch: &Batch, is_carried: bool) -> Arc<Self> {
-        Self::at(Place::Memory(Box::new(batch.clone())), batch, is_carried)
+        Self::at(
+            BatchStorage::Memory(Box::new(batch.clone())),
+            batch,
+            is_carried,
+        )
     }
 
-    fn at(place: Place, batch: &Batch, is_carried: bool) -> Arc<Self> {
+    fn at(place: BatchStorage, batch: &Batch, is_carried: bool) -> Arc<Self> {
         Arc::new(Self {
             summary: Summary::of(batch),
             is_carried,
@@ -82,8 +86,8 @@ impl StoredBatch {
     /// If the log is damaged there or cannot be read.
     pub fn read(&self) -> Result<Batch, StoreError> {
         let (log, offset) = match &self.place {
-            Place::Log(log, offset) => (log, *offset),
-            Place::Memory(batch) => return Ok(Batch::clone(batch)),
+            BatchStorage::Log(log, offset) => (log, *offset),
+            BatchStorage::Memory(batch) => return Ok(Batch::clone(batch)),
         };
         let batch = match read_frame(&log.read(offset, self.frame_bytes())?) {
             Frame::Whole(record, _) => batch_in(*record).map(|(batch, _)| batch),
@@ -177,7 +181,7 @@ impl PendingLog {
         for batch in batches {
             let (offset, _) = segment.append(&record(Box::new(batch.clone())))?;
             stored.push(StoredBatch::at(
-                Place::Log(log.clone(), offset),
+                BatchStorage::Log(log.clone(), offset),
                 batch,
                 is_carried,
             ));
@@ -269,7 +273,7 @@ impl LogFile {
         {
             if let Some((batch, is_carried)) = batch_in(*record) {
                 visit(StoredBatch::at(
-                    Place::Log(self.clone(), at),
+                    BatchStorage::Log(self.clone(), at),
                     &batch,
                     is_carried,
                 ));

@@ -21,14 +21,14 @@ pub(crate) struct Replay {
 }
 
 /// Offset and length of a frame in its file.
-pub(crate) type FramePlace = (u32, u32);
+pub(crate) type FrameRange = (u32, u32);
 
 #[derive(Clone, Debug)]
 struct Candidate {
     /// `None` for a block on which this device has not voted.
     ballot: Option<Ballot>,
     block: Arc<Block>,
-    place: FramePlace,
+    place: FrameRange,
     /// Known results about the block, for a thorough replay.
     inspection: Option<Arc<Inspection>>,
 }
@@ -36,7 +36,7 @@ struct Candidate {
 /// A block that was decided, and the position of its record.
 pub(crate) struct Decision {
     pub(crate) block: Arc<Block>,
-    pub(crate) place: FramePlace,
+    pub(crate) place: FrameRange,
 }
 
 impl Replay {
@@ -67,7 +67,7 @@ impl Replay {
     pub(crate) fn follow(
         &mut self,
         record: &Record,
-        place: FramePlace,
+        place: FrameRange,
     ) -> Result<Vec<Decision>, Damage> {
         self.follow_inspected(record, place, None)
     }
@@ -76,7 +76,7 @@ impl Replay {
     pub(crate) fn follow_inspected(
         &mut self,
         record: &Record,
-        place: FramePlace,
+        place: FrameRange,
         inspection: Option<Inspection>,
     ) -> Result<Vec<Decision>, Damage> {
         let inspection = inspection.map(Arc::new);

@@ -181,14 +181,14 @@ impl Salvage {
 pub struct OrphanedBlocks {
     /// The positions of the frames of blocks. There may be several at one height if several blocks
     /// were accepted.
-    places: BTreeMap<Height, Vec<Place>>,
+    places: BTreeMap<Height, Vec<FrameInFile>>,
     /// The blocks that the log records as decided.
     decided: BTreeMap<Height, BlockHash>,
 }
 
 /// The position of a frame: file, offset and length.
 #[derive(Debug)]
-struct Place {
+struct FrameInFile {
     file: Arc<dyn File>,
     offset: u64,
     length: usize,
@@ -217,7 +217,7 @@ impl OrphanedBlocks {
                 }
                 if let Some(file) = opened.get(path) {
                     let file = Arc::clone(file);
-                    let place = Place {
+                    let place = FrameInFile {
                         file,
                         offset,
                         length,

@@ -25,7 +25,7 @@ use crate::address::Address;
 use crate::dial::DialError;
 use crate::http2::{self, Window};
 use crate::link::RejectReason;
-use crate::outbox::{Link, LinkSender};
+use crate::outbox::{LinkSender, LinkState};
 use crate::serve::{MemberState, Members};
 use crate::tls::{Alpn, Identity};
 use crate::traffic::Traffic;
@@ -60,7 +60,7 @@ pub struct FileConnections {
 struct Peer {
     addresses: Vec<Address>,
     /// Oldest first.
-    links: Vec<Weak<Link>>,
+    links: Vec<Weak<LinkState>>,
     /// The requests that wait for it to dial back.
     waiting: VecDeque<oneshot::Sender<Reversed>>,
     /// Each is locked while it is made.
@@ -68,7 +68,7 @@ struct Peer {
 }
 
 impl Peer {
-    fn links(&self) -> impl Iterator<Item = Arc<Link>> {
+    fn links(&self) -> impl Iterator<Item = Arc<LinkState>> {
         self.links.iter().rev().filter_map(Weak::upgrade)
     }
 
@@ -266,7 +266,7 @@ impl FileConnections {
         }
     }
 
-    async fn answer_requests(self: Arc<Self>, link: Arc<Link>, addr: SocketAddr) {
+    async fn answer_requests(self: Arc<Self>, link: Arc<LinkState>, addr: SocketAddr) {
         let mut serving = JoinSet::new();
         loop {
             tokio::select! {

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 /// A photo's place in an album. Each photo repeats the album's own settings, so that any part of an export has them.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct AlbumPlace {
+pub struct AlbumMembership {
     /// The album's name.
     pub album: String,
     /// The name of the album's order.

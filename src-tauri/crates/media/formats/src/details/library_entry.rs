@@ -4,7 +4,7 @@ use kinfolio_common::limits::TAKEOUT_JSON_BYTES_MAX;
 use kinfolio_metadata::{Grouping, Position, Variant};
 use serde::{Deserialize, Serialize};
 
-use super::{Account, AlbumPlace, words};
+use super::{Account, AlbumMembership, words};
 use crate::taken::from_iso;
 
 /// What another program knows about a photo. Invalid values are ignored.
@@ -147,10 +147,10 @@ impl LibraryEntry {
             words::tag(parts.iter().map(String::as_str))
         };
         let place = |(album, folder): &(String, String)| {
-            Some(AlbumPlace {
+            Some(AlbumMembership {
                 album: words::name(album)?,
                 folder: words::name(folder),
-                ..AlbumPlace::default()
+                ..AlbumMembership::default()
             })
         };
         let account = Account {

@@ -39,12 +39,12 @@ impl Replay<'_> {
         Ok(())
     }
 
-    /// Records that a bucket holds these originals. If they were purged in the meantime, the bucket has to delete
+    /// Records that a backup holds these originals. If they were purged in the meantime, the backup has to delete
     /// them, even if the photos were added again.
     pub(super) fn stored(
         &mut self,
         place: &EditOrigin,
-        bucket: &str,
+        backup: &str,
         originals: &[FileHash],
         generation: Height,
         verified_ms: i64,
@@ -58,21 +58,21 @@ impl Replay<'_> {
                 None => true,
             };
             if lives {
-                self.state.put_stored(bucket, &[*id], verified_ms)?;
+                self.state.put_stored(backup, &[*id], verified_ms)?;
             } else {
-                self.state.put_leftover(bucket, id, generation, height)?;
+                self.state.put_leftover(backup, id, generation, height)?;
             }
         }
         Ok(())
     }
 
-    /// Records that copies of originals are missing, on the author's device or in a bucket. The bucket has to receive
+    /// Records that copies of originals are missing, on the author's device or in a backup. The backup has to receive
     /// them again, so these photos count as changed.
     pub(super) fn lost(
         &mut self,
         place: &EditOrigin,
         originals: &[FileHash],
-        bucket: Option<&str>,
+        backup: Option<&str>,
     ) -> Result<(), CatalogError> {
         let device = place.author.stamp.edit().device;
         for id in originals {
@@ -82,11 +82,11 @@ impl Replay<'_> {
             if working.now.purged.is_some() {
                 continue;
             }
-            match bucket {
+            match backup {
                 None => self.state.put_absent(device, id, false)?,
-                Some(bucket) => {
+                Some(backup) => {
                     working.now.changed = place.author.stamp.height;
-                    self.state.take_stored(bucket, id)?;
+                    self.state.take_stored(backup, id)?;
                 }
             }
         }
@@ -111,25 +111,25 @@ impl Replay<'_> {
         Ok(())
     }
 
-    /// Records that a bucket no longer holds these originals. This excludes copies uploaded after the author checked,
+    /// Records that a backup no longer holds these originals. This excludes copies uploaded after the author checked,
     /// and anything that it saw on another branch of the history.
     pub(super) fn deleted(
         &mut self,
         place: &EditOrigin,
-        bucket: &str,
+        backup: &str,
         originals: &[FileHash],
         generation: Height,
         seen: Height,
     ) -> Result<(), CatalogError> {
         let seen = seen.min(place.author.seen.height);
         for id in originals {
-            self.state.take_leftover(bucket, id, generation, seen)?;
+            self.state.take_leftover(backup, id, generation, seen)?;
             // An older version has carried out a purge that the household refused.
             if self
                 .working(id)?
                 .is_some_and(|one| one.now.generation == generation)
             {
-                self.lost(place, &[*id], Some(bucket))?;
+                self.lost(place, &[*id], Some(backup))?;
             }
         }
         Ok(())

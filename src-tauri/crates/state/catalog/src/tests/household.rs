@@ -12,7 +12,7 @@ use crate::{Catalog, Leftovers};
 
 const DATE: &str = "2019-07-12T10:00:00-00:00";
 
-const BUCKET: &str = "s3://new";
+const BACKUP: &str = "s3://new";
 
 fn device(n: u8) -> DeviceId {
     DeviceId([n; 16])
@@ -57,10 +57,10 @@ fn purge(photos: &[FileHash]) -> LibraryEdit {
     }
 }
 
-fn settings(bucket: Option<Option<&str>>, encrypted: Option<bool>) -> SettingsChange {
+fn settings(backup: Option<Option<&str>>, encrypted: Option<bool>) -> SettingsChange {
     SettingsChange {
-        bucket: bucket.map(|bucket| bucket.map(str::to_owned)),
-        bucket_encrypted: encrypted,
+        backup: backup.map(|backup| backup.map(str::to_owned)),
+        backup_encrypted: encrypted,
         ..SettingsChange::default()
     }
 }
@@ -85,15 +85,15 @@ fn the_later_change_to_a_setting_wins_and_other_settings_are_kept() {
     chain.block(2, 0, &[LibraryEdit::Settings(other)]);
     catalog.apply(&chain.blocks()[1..]).unwrap();
     let agreed = now();
-    assert_eq!(agreed.bucket.as_deref(), Some("s3://b"));
-    assert!(agreed.bucket_encrypted);
+    assert_eq!(agreed.backup.as_deref(), Some("s3://b"));
+    assert!(agreed.backup_encrypted);
     assert_eq!(agreed.scrub_every.to_string(), "7d");
     assert_eq!(agreed.prune_after, None);
     assert_eq!(agreed.placement(device(2)), Placement::Recent { days: 7 });
     assert_eq!(agreed.placement(device(1)), Placement::All);
     chain.block(1, 2, &[LibraryEdit::Settings(settings(Some(None), None))]);
     catalog.apply(&chain.blocks()[3..]).unwrap();
-    assert_eq!(now().bucket, None);
+    assert_eq!(now().backup, None);
 }
 
 #[test]
@@ -202,8 +202,8 @@ fn only_the_configured_bucket_counts_as_a_copy() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let mut chain = Chain::founded();
-    let stored = |bucket: &str| LibraryEdit::Stored {
-        bucket: bucket.to_owned(),
+    let stored = |backup: &str| LibraryEdit::Stored {
+        backup: backup.to_owned(),
         originals: vec![id(1)],
         generation: 0,
         verified_ms: 5,
@@ -227,17 +227,17 @@ fn a_lost_copy_stops_counting_even_if_it_is_the_last_and_is_uploaded_again() {
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     let mut chain = Chain::founded_by(&[1, 2]);
-    let lost = |bucket: Option<&str>| LibraryEdit::Lost {
+    let lost = |backup: Option<&str>| LibraryEdit::Lost {
         originals: vec![id(1), id(9)],
-        bucket: bucket.map(str::to_owned),
+        backup: backup.map(str::to_owned),
     };
     let stored = LibraryEdit::Stored {
-        bucket: BUCKET.to_owned(),
+        backup: BACKUP.to_owned(),
         originals: vec![id(1), id(2)],
         generation: 0,
         verified_ms: 5,
     };
-    let agreed = LibraryEdit::Settings(settings(Some(Some(BUCKET)), None));
+    let agreed = LibraryEdit::Settings(settings(Some(Some(BACKUP)), None));
     chain.block(1, 0, &[photo(1, DATE), photo(2, DATE), agreed]);
     chain.block(2, 1, &[kept(&[id(1), id(2)], &[]), stored.clone()]);
     chain.block(2, 2, &[lost(None)]);
@@ -246,32 +246,32 @@ fn a_lost_copy_stops_counting_even_if_it_is_the_last_and_is_uploaded_again() {
         (holds(&catalog, 1), holds(&catalog, 2)),
         (vec![1], vec![1, 2])
     );
-    // A copy missing in one bucket may still be in another.
+    // A copy missing in one backup may still be in another.
     chain.block(2, 3, &[lost(Some("s3://other"))]);
     catalog.apply(&chain.blocks()[4..]).unwrap();
-    let bucket = || {
+    let backup = || {
         let snapshot = catalog.snapshot().unwrap();
-        let missing = snapshot.not_stored(BUCKET, &[id(1), id(2)]).unwrap();
+        let missing = snapshot.not_stored(BACKUP, &[id(1), id(2)]).unwrap();
         let changed = snapshot.changed_since(Some(4), 9).unwrap().0;
-        let times = snapshot.times_lost(BUCKET, &id(1)).unwrap();
+        let times = snapshot.times_lost(BACKUP, &id(1)).unwrap();
         (missing, changed, times)
     };
-    assert_eq!(bucket(), (vec![], vec![], 0));
+    assert_eq!(backup(), (vec![], vec![], 0));
     // Two devices report the loss at the same time.
-    chain.block(1, 4, &[lost(Some(BUCKET))]);
-    chain.block(2, 4, &[lost(Some(BUCKET))]);
+    chain.block(1, 4, &[lost(Some(BACKUP))]);
+    chain.block(2, 4, &[lost(Some(BACKUP))]);
     catalog.apply(&chain.blocks()[5..]).unwrap();
-    assert_eq!(bucket(), (vec![(id(1), 0)], vec![id(1)], 1));
-    // The bucket's copy no longer counts. The report that the last known copy is lost still takes effect.
+    assert_eq!(backup(), (vec![(id(1), 0)], vec![id(1)], 1));
+    // The backup's copy no longer counts. The report that the last known copy is lost still takes effect.
     chain.block(1, 6, &[kept(&[], &[id(1)])]);
     catalog.apply(&chain.blocks()[7..]).unwrap();
     assert_eq!(holds(&catalog, 1), [1]);
     chain.block(1, 7, &[lost(None)]);
     catalog.apply(&chain.blocks()[8..]).unwrap();
     assert_eq!(holds(&catalog, 1), [0_u8; 0]);
-    chain.block(2, 8, &[kept(&[id(1)], &[]), stored, lost(Some(BUCKET))]);
+    chain.block(2, 8, &[kept(&[id(1)], &[]), stored, lost(Some(BACKUP))]);
     catalog.apply(&chain.blocks()[9..]).unwrap();
-    assert_eq!((holds(&catalog, 1), bucket().2), (vec![2], 2));
+    assert_eq!((holds(&catalog, 1), backup().2), (vec![2], 2));
     counted_as_told(&catalog, &[device(1), device(2)]);
 }
 
@@ -343,7 +343,7 @@ fn a_purged_photo_is_absent_until_it_is_imported_again() {
     assert!(catalog.photo(&id(1)).unwrap().unwrap().trashed);
 }
 
-/// Each generation of a photo has its own copy in the bucket. Late reports apply only to the generation that they
+/// Each generation of a photo has its own copy in the backup. Late reports apply only to the generation that they
 /// name.
 #[test]
 fn the_bucket_copy_of_a_purged_photo_is_a_leftover_until_it_is_deleted() {
@@ -351,19 +351,19 @@ fn the_bucket_copy_of_a_purged_photo_is_a_leftover_until_it_is_deleted() {
     let catalog = open(&dir);
     let mut chain = Chain::founded();
     let stored = |generation| LibraryEdit::Stored {
-        bucket: "s3://b".to_owned(),
+        backup: "s3://b".to_owned(),
         originals: vec![id(1)],
         generation,
         verified_ms: 5,
     };
     let deleted = |generation, seen| LibraryEdit::Deleted {
-        bucket: "s3://b".to_owned(),
+        backup: "s3://b".to_owned(),
         originals: vec![id(1)],
         generation,
         seen,
     };
     let purged = |n| [change(&[id(n)], trash(true)), purge(&[id(n)])];
-    // Checks whether the bucket holds the current generation, and what remains to be deleted there.
+    // Checks whether the backup holds the current generation, and what remains to be deleted there.
     let check = |is_stored: bool, generation: u64, left: Option<(u64, u64)>| {
         let snapshot = catalog.snapshot().unwrap();
         let found = snapshot.stored(&id(1)).unwrap();
@@ -416,7 +416,7 @@ fn the_bucket_copy_of_a_purged_photo_is_a_leftover_until_it_is_deleted() {
     apply(&chain);
     check(false, 3, Some((10, 3)));
 
-    // The household's bucket may be receiving the file right now.
+    // The household's backup may be receiving the file right now.
     let agreed = LibraryEdit::Settings(settings(Some(Some("s3://d")), None));
     chain.block(1, 10, &[agreed]);
     chain.block(1, 11, &purged(2));

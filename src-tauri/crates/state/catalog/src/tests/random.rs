@@ -165,16 +165,16 @@ pub(super) fn edit() -> impl Strategy<Value = LibraryEdit> {
             file_of_whole_photo(n, tagged(n, date, &tags))
         }),
         (ids.clone(), change()).prop_map(|(photos, change)| LibraryEdit::Change { photos, change }),
-        (ids.clone(), any::<i64>(), "[a-c]{1,2}").prop_map(|(originals, verified_ms, bucket)| {
+        (ids.clone(), any::<i64>(), "[a-c]{1,2}").prop_map(|(originals, verified_ms, backup)| {
             LibraryEdit::Stored {
-                bucket,
+                backup,
                 originals,
                 generation: 0,
                 verified_ms,
             }
         }),
         (ids.clone(), prop::option::of("[a-c]{1,2}"))
-            .prop_map(|(originals, bucket)| LibraryEdit::Lost { originals, bucket }),
+            .prop_map(|(originals, backup)| LibraryEdit::Lost { originals, backup }),
         ids.clone()
             .prop_map(|originals| LibraryEdit::InPlace { originals }),
         ("[a-c]", any::<bool>()).prop_map(|(address, is_on_own_disk)| LibraryEdit::BackupFound(

@@ -46,7 +46,7 @@ impl View {
             | LibraryEdit::Kept { .. }
             | LibraryEdit::InPlace { .. }
             | LibraryEdit::FolderInPlace { .. }
-            | LibraryEdit::Lost { bucket: None, .. } => {
+            | LibraryEdit::Lost { backup: None, .. } => {
                 return Ok(if is_own {
                     Divided::default()
                 } else {

@@ -13,40 +13,40 @@ use crate::state::Verified;
 use crate::storage::ReadableTable;
 
 impl Tables<'_> {
-    /// Records that these originals were verified in a bucket at that time, in Unix milliseconds.
+    /// Records that these originals were verified in a backup at that time, in Unix milliseconds.
     pub(crate) fn put_stored(
         &mut self,
-        bucket: &str,
+        backup: &str,
         originals: &[FileHash],
         verified_ms: i64,
     ) -> Result<(), CatalogError> {
         for id in originals {
-            self.copies.stored.insert((&id.0, bucket), verified_ms)?;
+            self.copies.stored.insert((&id.0, backup), verified_ms)?;
         }
         Ok(())
     }
 
-    /// Records that a bucket may still hold an original that was purged at that height.
+    /// Records that a backup may still hold an original that was purged at that height.
     pub(crate) fn put_leftover(
         &mut self,
-        bucket: &str,
+        backup: &str,
         id: &FileHash,
         generation: Height,
         height: Height,
     ) -> Result<(), CatalogError> {
-        self.leftovers.insert((bucket, &id.0, generation), height)?;
+        self.leftovers.insert((backup, &id.0, generation), height)?;
         Ok(())
     }
 
     /// Removes that record, unless it was made after `seen`.
     pub(crate) fn take_leftover(
         &mut self,
-        bucket: &str,
+        backup: &str,
         id: &FileHash,
         generation: Height,
         seen: Height,
     ) -> Result<(), CatalogError> {
-        let key = (bucket, &id.0, generation);
+        let key = (backup, &id.0, generation);
         let since = self.leftovers.get(key)?.map(|since| since.value());
         if since.is_some_and(|since| since <= seen) {
             self.leftovers.remove(key)?;
@@ -54,9 +54,9 @@ impl Tables<'_> {
         Ok(())
     }
 
-    /// Records that a bucket's copy of an original is missing or damaged. Does nothing if no copy is known.
-    pub(crate) fn take_stored(&mut self, bucket: &str, id: &FileHash) -> Result<(), CatalogError> {
-        let key = (&id.0, bucket);
+    /// Records that a backup's copy of an original is missing or damaged. Does nothing if no copy is known.
+    pub(crate) fn take_stored(&mut self, backup: &str, id: &FileHash) -> Result<(), CatalogError> {
+        let key = (&id.0, backup);
         if self.copies.stored.get(key)?.is_some() {
             self.copies.stored.remove(key)?;
             let before = self.losses.get(key)?.map_or(0, |times| times.value());
@@ -111,9 +111,9 @@ impl Tables<'_> {
         photo: &PhotoRow,
     ) -> Result<(), CatalogError> {
         let members = read_members(&self.members)?;
-        let bucket = read_settings(&self.settings)?.bucket;
-        let bucket = bucket.as_deref();
-        if self.copies.elsewhere(device, id, photo, &members, bucket)? {
+        let backup = read_settings(&self.settings)?.backup;
+        let backup = backup.as_deref();
+        if self.copies.elsewhere(device, id, photo, &members, backup)? {
             self.put_absent(device, id, false)?;
         }
         Ok(())
@@ -150,21 +150,21 @@ impl Tables<'_> {
     }
 
     /// Records that a photo was purged at that height. Removes the records of its copies on devices, and marks the
-    /// copies of this generation in buckets for deletion.
+    /// copies of this generation in backups for deletion.
     pub(crate) fn put_purged(
         &mut self,
         height: Height,
         id: &FileHash,
         generation: Height,
     ) -> Result<(), CatalogError> {
-        // The configured bucket may be receiving an upload that is not recorded yet.
-        let mut buckets: Vec<_> = read_settings(&self.settings)?.bucket.into_iter().collect();
-        for (bucket, _) in stored_in(&self.copies.stored, id)? {
-            self.copies.stored.remove((&id.0, bucket.as_str()))?;
-            buckets.push(bucket);
+        // The configured backup may be receiving an upload that is not recorded yet.
+        let mut backups: Vec<_> = read_settings(&self.settings)?.backup.into_iter().collect();
+        for (backup, _) in stored_in(&self.copies.stored, id)? {
+            self.copies.stored.remove((&id.0, backup.as_str()))?;
+            backups.push(backup);
         }
-        for bucket in buckets {
-            self.put_leftover(&bucket, id, generation, height)?;
+        for backup in backups {
+            self.put_leftover(&backup, id, generation, height)?;
         }
         for device in read_members(&self.members)? {
             self.copies.held.remove((&device.0, &id.0))?;

@@ -1,4 +1,4 @@
-//! Counts how many originals each device and the bucket hold, and measures the free disk space
+//! Counts how many originals each device and the backup hold, and measures the free disk space
 //! here. This runs in the background, so that requests for the household's status do not wait for
 //! it.
 
@@ -52,19 +52,19 @@ const WAITING_SAMPLE: usize = 50;
 pub struct CopyCounts {
     /// On each device.
     devices: BTreeMap<DeviceId, Held>,
-    /// In the bucket with this address.
-    bucket: Option<(String, InBucket)>,
-    /// On each of the disks that alternate at the bucket's address, by name.
+    /// In the backup with this address.
+    backup: Option<(String, BackupCounts)>,
+    /// On each of the disks that alternate at the backup's address, by name.
     pub disks: BTreeMap<String, OnDisk>,
     /// The places whose copies no longer count, because they were not seen for too long.
     pub overdue: Vec<Overdue>,
     /// When the oldest of the photos that are at risk was added, in Unix milliseconds.
     pub unsafe_since_ms: Option<i64>,
-    /// The same for the photos that the bucket lacks.
+    /// The same for the photos that the backup lacks.
     pub not_backed_up_since_ms: Option<i64>,
     /// The newest verification of a copy in each place.
     pub(crate) verified: Sightings,
-    /// Neither on a device nor in the bucket.
+    /// Neither on a device nor in the backup.
     lost: u64,
     /// Those, and the ones that are only in place.
     without_copy: u64,
@@ -80,8 +80,8 @@ pub struct CopyCounts {
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Subject {
     revision: Revision,
-    /// The bucket's name, and whether it is on this device's disk.
-    bucket: Option<String>,
+    /// The backup's name, and whether it is on this device's disk.
+    backup: Option<String>,
     is_on_own_disk: Option<bool>,
     leaves_out_history: bool,
     archive_revision: u64,
@@ -117,15 +117,15 @@ pub struct Overdue {
 pub struct Held {
     /// All of them.
     pub originals: u64,
-    /// Those that are neither on another device nor in the bucket, including files in place.
+    /// Those that are neither on another device nor in the backup, including files in place.
     pub sole: u64,
     /// Those with exactly one other copy.
     pub paired: u64,
 }
 
-/// How many of the originals a bucket is known to hold, and how many not.
+/// How many of the originals a backup is known to hold, and how many not.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct InBucket {
+pub struct BackupCounts {
     /// Those recorded as stored there.
     pub stored: u64,
     /// Those not recorded as stored there, wherever they are.
@@ -194,9 +194,9 @@ impl CopyCounts {
             held.sole += u64::from(copies.count() == 1);
             held.paired += u64::from(copies.count() == 2);
         }
-        match &mut self.bucket {
-            Some((name, bucket)) if copies.in_backup(name).is_some() => bucket.stored += 1,
-            Some((_, bucket)) => bucket.waiting += 1,
+        match &mut self.backup {
+            Some((name, backup)) if copies.in_backup(name).is_some() => backup.stored += 1,
+            Some((_, backup)) => backup.waiting += 1,
             None => {}
         }
         let is_sole = copies.devices.is_empty() && copies.backups.len() == 1;
@@ -213,10 +213,10 @@ impl CopyCounts {
     fn add_newer(&mut self, files: u64, trashed: u64) {
         self.safety.one_copy += files.saturating_sub(self.files);
         self.files = self.files.max(files);
-        if let Some((_, bucket)) = &mut self.bucket {
-            bucket.waiting = bucket
+        if let Some((_, backup)) = &mut self.backup {
+            backup.waiting = backup
                 .waiting
-                .max((files + trashed).saturating_sub(bucket.stored));
+                .max((files + trashed).saturating_sub(backup.stored));
         }
     }
 
@@ -235,10 +235,10 @@ impl CopyCounts {
         self.without_copy
     }
 
-    /// The counts for the bucket with this address. `None` if another bucket was counted.
-    pub fn bucket(&self, address: &str) -> Option<InBucket> {
-        let counted = self.bucket.as_ref();
-        counted.and_then(|(bucket, count)| (bucket == address).then_some(*count))
+    /// The counts for the backup with this address. `None` if another backup was counted.
+    pub fn backup(&self, address: &str) -> Option<BackupCounts> {
+        let counted = self.backup.as_ref();
+        counted.and_then(|(backup, count)| (backup == address).then_some(*count))
     }
 }
 
@@ -346,10 +346,10 @@ impl Worker for Counting {
 /// # Errors
 /// The catalogue cannot be read.
 pub async fn count(core: &Core) -> Result<Option<Duration>> {
-    let name = core.copies().backup_place.name();
+    let name = core.copies().known_backup.name();
     let address = core
         .copies()
-        .backup_place
+        .known_backup
         .address_in_ledger()
         .unwrap_or_default();
     let downloaded = if core.node().is_restored() {
@@ -358,11 +358,11 @@ pub async fn count(core: &Core) -> Result<Option<Duration>> {
         0
     };
     let revision = core.projection().view().revision();
-    let place = &*core.copies().backup_place;
+    let place = &*core.copies().known_backup;
     let mut places = CopyHolders::of(core);
     let of = Subject {
         revision,
-        bucket: name.clone(),
+        backup: name.clone(),
         is_on_own_disk: place.is_on_own_disk(&address),
         leaves_out_history: name
             .as_ref()
@@ -391,7 +391,7 @@ pub async fn count(core: &Core) -> Result<Option<Duration>> {
                 .iter()
                 .map(|member| (member.id, Held::default()))
                 .collect(),
-            bucket: name.map(|name| (name, InBucket::default())),
+            backup: name.map(|name| (name, BackupCounts::default())),
             ..CopyCounts::default()
         };
         let mut counts = CopyCounts::of(view, &places, &empty, status.device.id)?;

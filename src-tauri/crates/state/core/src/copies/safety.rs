@@ -22,7 +22,7 @@ use sightings::last_seen;
 pub use crate::unseen::UNSEEN_DAYS_MAX;
 pub use in_place::FoldersInPlace;
 pub use kinfolio_catalog::Safety;
-pub use sightings::{Absent, Place};
+pub use sightings::{Absent, CopyLocation};
 pub(crate) use sightings::{Recent, Sightings};
 
 /// The places in which a copy counts at this moment.
@@ -105,14 +105,14 @@ impl CopyHolders {
         let is_restored = core.node().is_restored();
         let members = status.members.iter().map(|member| member.id);
         let addresses = [
-            core.copies().backup_place.address_in_ledger(),
-            settings(core).bucket,
+            core.copies().known_backup.address_in_ledger(),
+            settings(core).backup,
         ]
         .into_iter()
         .flatten();
         let backups = addresses.map(|address| {
             let is_on_own_disk = if address.starts_with("file:") {
-                core.copies().backup_place.is_on_own_disk(&address)
+                core.copies().known_backup.is_on_own_disk(&address)
             } else {
                 Some(false)
             };
@@ -125,7 +125,7 @@ impl CopyHolders {
         };
         let mut seen = Sightings {
             devices: status.members.iter().filter_map(heard).collect(),
-            backups: core.copies().backup_place.seen(),
+            backups: core.copies().known_backup.seen(),
         };
         // A place in which anyone has verified a copy was there at that time.
         if let Some(counts) = core.copies().counts.borrow().as_ref() {
@@ -241,7 +241,7 @@ impl CopyHolders {
     pub(crate) fn overdue(&self, copies: &Copies) -> Vec<Absent> {
         let mut overdue = self.listed(copies, None, |seen_ms| is_overdue(seen_ms, self.now_ms));
         overdue.retain(
-            |one| !matches!(&one.place, Place::Backup(name) if self.has_later_name(name, copies)),
+            |one| !matches!(&one.place, CopyLocation::Backup(name) if self.has_later_name(name, copies)),
         );
         overdue
     }
@@ -264,11 +264,17 @@ impl CopyHolders {
         let devices = copies.devices.iter().filter_map(|copy| {
             let seen_ms = Some(self.device_seen(copy)).filter(|ms| is_wanted(*ms))?;
             let member = self.members.iter().find(|one| one.id == copy.0)?;
-            (!member.reachable).then(|| (Place::Device(member.id, member.name.clone()), seen_ms))
+            (!member.reachable).then(|| {
+                (
+                    CopyLocation::Device(member.id, member.name.clone()),
+                    seen_ms,
+                )
+            })
         });
         let backups = copies.backups.iter().filter_map(|copy| {
             let seen_ms = Some(self.backup_seen(copy)).filter(|ms| is_wanted(*ms))?;
-            (connected != Some(copy.0.as_str())).then(|| (Place::Backup(copy.0.clone()), seen_ms))
+            (connected != Some(copy.0.as_str()))
+                .then(|| (CopyLocation::Backup(copy.0.clone()), seen_ms))
         });
         let absent = |(place, seen_ms)| Absent {
             place,
@@ -317,7 +323,7 @@ impl CopyHolders {
         id: &FileHash,
         RecordedCopies {
             mut devices,
-            buckets: mut backups,
+            backups: mut backups,
             in_place,
             ..
         }: RecordedCopies,
@@ -326,7 +332,7 @@ impl CopyHolders {
         if self.is_restored && self.core.stores().originals.holds(id) {
             devices.push((self.here, 0));
         }
-        let place = &*self.core.copies().backup_place;
+        let place = &*self.core.copies().known_backup;
         backups.retain(|(name, _)| self.backup(name).is_some() && !place.leaves_out_history(name));
         let mut copies = Copies {
             is_archived: backups.iter().any(|(name, _)| place.is_archived(name, id)),

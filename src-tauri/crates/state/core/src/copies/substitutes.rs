@@ -71,7 +71,7 @@ pub fn is_within_reach(core: &Core, view: &View, id: &FileHash) -> Result<bool> 
         *device != core.device() && members.iter().any(|one| one.id == *device && one.reachable)
     };
     Ok(!copies.devices.is_empty()
-        || !copies.buckets.is_empty()
+        || !copies.backups.is_empty()
         || copies.in_place.iter().any(is_other_in_reach)
         || core.stores().originals.holds(id)
         || core.stores().in_place.find(*id)? == Some(Presence::Here))
@@ -83,7 +83,7 @@ pub fn is_skipped(core: &Core, view: &View, id: &FileHash) -> Result<bool> {
         return Ok(false);
     }
     let copies = recorded(core, view, id)?;
-    Ok(copies.is_needless() && (copies.buckets.is_empty() || !core.node().is_restored()))
+    Ok(copies.is_needless() && (copies.backups.is_empty() || !core.node().is_restored()))
 }
 
 /// A restored device assumes that the other members are lost.

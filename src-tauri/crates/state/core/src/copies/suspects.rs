@@ -22,8 +22,8 @@ pub struct SuspectCopies {
 pub struct Reported {
     /// On this device.
     pub here: BTreeSet<FileHash>,
-    /// In the bucket.
-    pub bucket: BTreeSet<FileHash>,
+    /// In the backup.
+    pub backup: BTreeSet<FileHash>,
 }
 
 impl SuspectCopies {
@@ -42,9 +42,9 @@ impl SuspectCopies {
         self.add(|reported| &mut reported.here, id);
     }
 
-    /// Reports that the bucket's copy may be missing or damaged.
-    pub fn bucket(&self, id: FileHash) {
-        self.add(|reported| &mut reported.bucket, id);
+    /// Reports that the backup's copy may be missing or damaged.
+    pub fn backup(&self, id: FileHash) {
+        self.add(|reported| &mut reported.backup, id);
     }
 
     fn add(&self, of: impl Fn(&mut Reported) -> &mut BTreeSet<FileHash>, id: FileHash) {

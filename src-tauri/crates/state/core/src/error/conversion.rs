@@ -75,7 +75,7 @@ pub fn preview_error(root: &Path, error: PreviewError) -> LibraryError {
                 id,
                 added_by: None,
                 away: Vec::new(),
-                bucket: None,
+                backup: None,
                 disk: None,
             }
         }

@@ -9,7 +9,7 @@ use crate::backup_name::disk_of;
 pub fn copy_locations(
     added_by: Option<&str>,
     away: &[String],
-    bucket: Option<&str>,
+    backup: Option<&str>,
     disk: Option<&str>,
 ) -> String {
     if let Some(disk) = disk {
@@ -23,9 +23,9 @@ pub fn copy_locations(
         };
     }
     if away.is_empty() {
-        return match bucket {
-            Some(bucket) => format!(
-                "is neither in the backup {bucket} nor on a device of the household: if you have another copy of the file, import it"
+        return match backup {
+            Some(backup) => format!(
+                "is neither in the backup {backup} nor on a device of the household: if you have another copy of the file, import it"
             ),
             None => {
                 "is not on any of the household's devices: run `kinfolio verify --deep` for details"
@@ -33,18 +33,18 @@ pub fn copy_locations(
             }
         };
     }
-    let bucket = bucket.map(|bucket| format!(", nor in the backup {bucket}"));
-    let bucket = bucket.unwrap_or_default();
+    let backup = backup.map(|backup| format!(", nor in the backup {backup}"));
+    let backup = backup.unwrap_or_default();
     let names: Vec<_> = away.iter().map(|name| format!("“{name}”")).collect();
     let names = names.join(" or ");
     match added_by {
         Some(name) => {
             format!(
-                "is not on a device that can be reached (“{name}” added it){bucket}: start {names} and try again"
+                "is not on a device that can be reached (“{name}” added it){backup}: start {names} and try again"
             )
         }
         None => {
-            format!("is not on a device that can be reached{bucket}: start {names} and try again")
+            format!("is not on a device that can be reached{backup}: start {names} and try again")
         }
     }
 }

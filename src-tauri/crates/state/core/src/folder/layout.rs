@@ -93,15 +93,15 @@ paths! {
     pub(crate) moved_to = "moved-to";
     /// Exists while a library is being moved into this folder, and names its device.
     pub(crate) moving = "moving";
-    /// Exists while this folder is being restored from the household's bucket.
+    /// Exists while this folder is being restored from the household's backup.
     pub restoring = "restoring";
-    /// The bucket that this device was restored from, and how many epochs it listed then.
+    /// The backup that this device was restored from, and how many epochs it listed then.
     pub restored_from = "restored-from";
-    /// How much of the ledger each bucket is known to hold.
-    pub bucket_ledger = "bucket-ledger";
+    /// How much of the ledger each backup is known to hold.
+    pub backup_ledger = "bucket-ledger";
     /// Exists while a backup must be checked for missing originals.
-    pub bucket_check = "bucket-check";
-    /// A checkpoint that is being uploaded to the bucket.
+    pub backup_check = "bucket-check";
+    /// A checkpoint that is being uploaded to the backup.
     pub spooled = "bucket-checkpoint";
     /// The manifest of that checkpoint. Exists once the checkpoint is complete.
     pub spooled_manifest = "bucket-checkpoint.card";
@@ -190,7 +190,7 @@ impl Layout {
         self.restoring().exists() && !self.settings().exists()
     }
 
-    /// Exists while the catalogue comes from another device or the bucket and is not verified yet.
+    /// Exists while the catalogue comes from another device or the backup and is not verified yet.
     pub(crate) fn unproven(&self) -> PathBuf {
         self.catalog().join("unproven")
     }

@@ -90,7 +90,7 @@ pub fn unanswered(core: &Core) -> Result<Vec<RecordedFolder>> {
 /// # Errors
 /// The catalogue cannot be read.
 pub fn held_back(core: &Core) -> Result<HashSet<FileHash>> {
-    if core.copies().backup_place.restore_mode() == Some(RestoreMode::CopyAll) {
+    if core.copies().known_backup.restore_mode() == Some(RestoreMode::CopyAll) {
         return Ok(HashSet::new());
     }
     let files = unanswered(core)?
@@ -108,7 +108,7 @@ pub fn is_former(core: &Core, device: DeviceId) -> bool {
 
 fn of_former_devices(core: &Core) -> Result<Arc<[RecordedFolder]>> {
     let may_answer = core.belongs() || core.node().is_restored();
-    if !may_answer || core.copies().backup_place.restore_mode() == Some(RestoreMode::LookOnly) {
+    if !may_answer || core.copies().known_backup.restore_mode() == Some(RestoreMode::LookOnly) {
         return Ok(Arc::default());
     }
     let view = core.projection().view();

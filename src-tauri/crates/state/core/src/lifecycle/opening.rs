@@ -31,7 +31,7 @@ use crate::projection::followers;
 use crate::projection::progress::Followed;
 use crate::projection::rebuilding::{self, Reporter};
 use crate::projection::updating;
-use crate::services::BackupPlace;
+use crate::services::KnownBackup;
 use crate::stores::Stores;
 use crate::stores::claims::AddsInProgress;
 use crate::stores::in_place::InPlace;
@@ -72,7 +72,7 @@ pub struct Served {
 }
 
 /// The second step: ledger, catalogue and index are open too, and no task runs yet.
-pub struct Parts {
+pub struct CoreParts {
     locked: Locked,
     /// The ledger.
     pub node: Node,
@@ -133,7 +133,7 @@ impl Locked {
         options: Option<NetworkOptions>,
         permission: Option<Arc<dyn RestorePermission>>,
         reporter: &Reporter,
-    ) -> Result<Parts> {
+    ) -> Result<CoreParts> {
         let root = self.layout.root();
         let is_node = options.is_some();
         if is_node && let Err(error) = reserve::make_room(&self.layout) {
@@ -169,7 +169,7 @@ impl Locked {
         if proving.is_none() {
             self.served.catalog.get_or_init(|| catalog.clone());
         }
-        Ok(Parts {
+        Ok(CoreParts {
             index: index.map_or_else(|| rebuilding::open_index(&self.layout, &node), Ok)?,
             agreed: watch::Sender::new(catalog.snapshot()?.settings()?),
             locked: self,
@@ -181,14 +181,14 @@ impl Locked {
     }
 }
 
-impl Parts {
+impl CoreParts {
     /// Starts to follow the chain. Needs a tokio runtime with more than one thread.
     ///
     /// # Errors
     /// The catalogue cannot be brought up to date.
     pub async fn start(
         self,
-        backup_place: Arc<dyn BackupPlace>,
+        known_backup: Arc<dyn KnownBackup>,
         listener: Listener<Event>,
     ) -> Result<Core> {
         let Locked {
@@ -232,7 +232,7 @@ impl Parts {
                 claims: AddsInProgress::default(),
             },
             copies: Copies {
-                backup_place,
+                known_backup,
                 counts: watch::Sender::default(),
                 downloads: watch::Sender::default(),
                 suspects: served.suspect_copies,

@@ -1,10 +1,10 @@
 //! A new device shows the household's photos before it has downloaded and replayed the ledger. It
-//! takes over the catalogue of the device that invited it, or one from the bucket, and verifies it
+//! takes over the catalogue of the device that invited it, or one from the backup, and verifies it
 //! afterwards.
 //!
 //! To verify it, the device replays the chain, with every block checked as it arrives, into a
 //! separate catalogue up to the same height. The two must be identical. Until then the catalogue
-//! does not advance, and nothing is downloaded, scrubbed, deleted or stored in the bucket based on
+//! does not advance, and nothing is downloaded, scrubbed, deleted or stored in the backup based on
 //! it (`background::Worker::NEEDS_PROOF`). The device's vote depends only on the chain, which it has completely
 //! downloaded and checked before it asks for a vote. Changes that the user makes in the meantime
 //! are based on what is shown, and stay pending.

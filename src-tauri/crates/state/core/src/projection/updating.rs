@@ -24,7 +24,7 @@ pub async fn update(core: &Core) -> Result<()> {
             let places_before = places();
             let changed = advance(&here)?;
             here.projection()
-                .follow_settings(&*here.copies().backup_place)?;
+                .follow_settings(&*here.copies().known_backup)?;
             let height = here.projection().notify_shown();
             if before != height {
                 here.tell(Event::Block {

@@ -42,7 +42,7 @@ use crate::folder::layout::Layout;
 use shares::Shares;
 use table::{Record, Table};
 
-pub use answers::{AnswerError, Asked, Choice, Chosen, NewPlace, Sought};
+pub use answers::{AnswerError, Asked, Choice, Chosen, NewFolder, Sought};
 pub use files::{Absence, Instead, OtherFile, Presence, Survey};
 pub use folder::{Folder, Location, Question, Status};
 pub use journal::connected_paths;

@@ -142,7 +142,7 @@ impl Trigger {
             Self::Pending => watched(core.node().watch_pending(), Some(self)),
             Self::Catalogue => watched(core.projection().watch_shown(), Some(self)),
             Self::Household => watched(core.node().watch_household(), Some(self)),
-            Self::BackupDisk => watched(core.copies().backup_place.disk_changes(), Some(self)),
+            Self::BackupDisk => watched(core.copies().known_backup.disk_changes(), Some(self)),
             Self::SuspectCopy => watched(core.copies().suspects.watch(), Some(self)),
             Self::Repair => watched(core.copies().suspects.repairs(), Some(self)),
             Self::FolderInPlace => watched(core.stores().in_place.folder_news(), Some(self)),
@@ -328,7 +328,7 @@ async fn run_rounds(core: &Core, schedule: &Schedule, worker: &mut dyn AnyWorker
         };
         let mut changes =
             (&mut changes).filter(|change| ready(is_woken || *change == Some(Trigger::Settings)));
-        let mut recoveries = core.copies().backup_place.recoveries();
+        let mut recoveries = core.copies().known_backup.recoveries();
         let waiting = async {
             tokio::select! {
                 Some(change) = changes.next() => Some(change),

@@ -140,7 +140,7 @@ impl Worker for Announcing {
         // Of three voters that never meet, two learn only through the backup that the third one is updated.
         let status = core.node().status();
         let voters = status.members.iter().filter(|one| one.role == Role::Voter);
-        let is_awaited = voters.count() > 2 && core.copies().backup_place.address().is_some();
+        let is_awaited = voters.count() > 2 && core.copies().known_backup.address().is_some();
         if !core.belongs() || !status.quorum && !is_awaited {
             return Ok(Next::Change);
         }

@@ -100,7 +100,7 @@ pub async fn add_again(core: &Core, photo: PhotoAdded) -> Result<()> {
         edits.push(
             LibraryEdit::Lost {
                 originals: vec![id],
-                bucket: None,
+                backup: None,
             }
             .encode(),
         );

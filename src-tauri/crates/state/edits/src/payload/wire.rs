@@ -114,23 +114,23 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
             proto::library_edit::Edit::LabelMoved(change::moved_to_wire(moved))
         }
         LibraryEdit::Stored {
-            bucket,
+            backup,
             originals,
             generation,
             verified_ms,
         } => proto::library_edit::Edit::OriginalsStored(proto::OriginalsStored {
-            bucket: bucket.clone(),
+            backup: backup.clone(),
             originals: ids_to_wire(originals),
             verified_ms: *verified_ms,
             life: *generation,
         }),
         LibraryEdit::Deleted {
-            bucket,
+            backup,
             originals,
             generation,
             seen,
         } => proto::library_edit::Edit::OriginalsDeleted(proto::OriginalsDeleted {
-            bucket: bucket.clone(),
+            backup: backup.clone(),
             originals: ids_to_wire(originals),
             life: *generation,
             seen: *seen,
@@ -157,10 +157,10 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
             dropped: ids_to_wire(dropped),
             verified_ms: *verified_ms,
         }),
-        LibraryEdit::Lost { originals, bucket } => {
+        LibraryEdit::Lost { originals, backup } => {
             proto::library_edit::Edit::OriginalsLost(proto::OriginalsLost {
                 originals: ids_to_wire(originals),
-                bucket: bucket.clone(),
+                backup: backup.clone(),
             })
         }
         LibraryEdit::InPlace { originals } => {
@@ -307,7 +307,7 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
         },
         proto::library_edit::Edit::OriginalsLost(lost) => LibraryEdit::Lost {
             originals: ids_from_wire(&lost.originals)?,
-            bucket: lost.bucket,
+            backup: lost.backup,
         },
         proto::library_edit::Edit::OriginalsInPlace(left) => LibraryEdit::InPlace {
             originals: ids_from_wire(&left.originals)?,
@@ -338,14 +338,14 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
         }
         proto::library_edit::Edit::OriginalsDeleted(deleted) => LibraryEdit::Deleted {
             originals: ids_from_wire(&deleted.originals)?,
-            bucket: deleted.bucket,
+            backup: deleted.backup,
             generation: deleted.life,
             seen: deleted.seen,
         },
         proto::library_edit::Edit::OriginalsStored(stored) => LibraryEdit::Stored {
             originals: ids_from_wire(&stored.originals)?,
             generation: stored.life,
-            bucket: stored.bucket,
+            backup: stored.backup,
             verified_ms: stored.verified_ms,
         },
     };

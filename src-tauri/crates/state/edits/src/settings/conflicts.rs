@@ -15,10 +15,12 @@ use crate::register::Register;
 /// A setting of the household.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Setting {
-    /// [`Settings::bucket`](super::Settings::bucket)
-    Bucket,
-    /// [`Settings::bucket_encrypted`](super::Settings::bucket_encrypted)
-    BucketEncrypted,
+    /// [`Settings::backup`](super::Settings::backup)
+    #[serde(rename = "Bucket")]
+    Backup,
+    /// [`Settings::backup_encrypted`](super::Settings::backup_encrypted)
+    #[serde(rename = "BucketEncrypted")]
+    BackupEncrypted,
     /// [`Settings::scrub_every`](super::Settings::scrub_every)
     ScrubEvery,
     /// [`Settings::prune_after`](super::Settings::prune_after)
@@ -151,9 +153,9 @@ impl SettingsChange {
     /// Sets a value from its text. `None` if that is not valid.
     fn set(&mut self, setting: &Setting, value: Option<String>) -> Option<()> {
         match setting {
-            Setting::Bucket => self.bucket = Some(value),
-            Setting::BucketEncrypted => {
-                self.bucket_encrypted = Some(value.as_deref() == Some("true"));
+            Setting::Backup => self.backup = Some(value),
+            Setting::BackupEncrypted => {
+                self.backup_encrypted = Some(value.as_deref() == Some("true"));
             }
             Setting::ScrubEvery => self.scrub_every = value.as_ref()?.parse().ok(),
             Setting::PruneAfter => {
@@ -180,11 +182,11 @@ impl SettingsChange {
     fn parts(&self) -> Vec<(Setting, Option<String>)> {
         let span = |span: &Span| span.to_string();
         let mut parts = Vec::new();
-        if let Some(bucket) = &self.bucket {
-            parts.push((Setting::Bucket, bucket.clone()));
+        if let Some(backup) = &self.backup {
+            parts.push((Setting::Backup, backup.clone()));
         }
-        if let Some(encrypted) = self.bucket_encrypted {
-            parts.push((Setting::BucketEncrypted, Some(encrypted.to_string())));
+        if let Some(encrypted) = self.backup_encrypted {
+            parts.push((Setting::BackupEncrypted, Some(encrypted.to_string())));
         }
         if let Some(every) = &self.scrub_every {
             parts.push((Setting::ScrubEvery, Some(span(every))));

@@ -111,7 +111,7 @@ impl Import<'_> {
         let backup = self
             .ingest
             .copies()
-            .backup_place
+            .known_backup
             .origin_name()
             .unwrap_or_default()
             .to_owned();

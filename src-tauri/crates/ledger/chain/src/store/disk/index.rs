@@ -10,7 +10,7 @@ use bytes::Bytes;
 
 use crate::apply::ChainState;
 use crate::id::{Height, Incarnation};
-use crate::store::disk::{BlockReader, Place};
+use crate::store::disk::{BlockReader, FramePosition};
 use crate::store::fault::{StoreError, io};
 use crate::store::files::{self, Files};
 use crate::store::record::BODY_BYTES_MAX;
@@ -23,7 +23,7 @@ const VERSION: u32 = 2;
 pub(super) struct Index {
     segment: u32,
     first_height: Height,
-    places: Vec<Place>,
+    places: Vec<FramePosition>,
     state: Option<ChainState>,
     incarnation: Option<Incarnation>,
     missing_votes: MissingVotes,
@@ -85,7 +85,7 @@ impl Index {
             return None;
         }
         let index = Self::decode(Bytes::copy_from_slice(body)).ok()?;
-        let end = |place: &Place| u64::from(place.offset) + u64::from(place.length);
+        let end = |place: &FramePosition| u64::from(place.offset) + u64::from(place.length);
         let fits = index.segment == segment
             && index.first_height == first_height
             && index.places.iter().all(|place| end(place) <= length);
@@ -133,7 +133,7 @@ impl Index {
         for _ in 0..count {
             let offset = from.u32("a block's place")?;
             let length = from.u32("a block's length")?;
-            places.push(Place {
+            places.push(FramePosition {
                 segment,
                 offset,
                 length,

@@ -16,7 +16,7 @@ use crate::store::record::{Frame, read_frame};
 
 /// The position of a block's frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Place {
+pub(crate) struct FramePosition {
     pub(super) segment: u32,
     pub(super) offset: u32,
     pub(super) length: u32,
@@ -31,7 +31,7 @@ pub struct BlockReader {
 #[derive(Debug, Default)]
 struct Shared {
     files: Vec<Arc<dyn File>>,
-    places: Vec<Place>,
+    places: Vec<FramePosition>,
 }
 
 impl BlockReader {
@@ -62,14 +62,14 @@ impl BlockReader {
         Err(StoreError::of_record(&path, place.offset.into(), damage))
     }
 
-    fn find(&self, height: Height) -> Option<(Arc<dyn File>, Place)> {
+    fn find(&self, height: Height) -> Option<(Arc<dyn File>, FramePosition)> {
         let shared = self.shared.read();
         let place = *shared.places.get(usize::try_from(height).ok()?)?;
         let file = Arc::clone(shared.files.get(place.segment as usize)?);
         Some((file, place))
     }
 
-    pub(super) fn places_of(&self, segment: u32) -> Vec<Place> {
+    pub(super) fn places_of(&self, segment: u32) -> Vec<FramePosition> {
         let shared = self.shared.read();
         shared
             .places
@@ -89,7 +89,7 @@ impl BlockReader {
         shared.files.push(file);
     }
 
-    pub(super) fn publish(&self, height: Height, place: Place) {
+    pub(super) fn publish(&self, height: Height, place: FramePosition) {
         let mut shared = self.shared.write();
         debug_assert_eq!(
             shared.places.len() as u64,

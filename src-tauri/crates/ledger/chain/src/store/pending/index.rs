@@ -7,7 +7,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use super::{LogFile, Place, StoredBatch};
+use super::{BatchStorage, LogFile, StoredBatch};
 use crate::store::fault::{self, StoreError};
 use crate::store::files::{self, Files};
 use crate::summary::Summary;
@@ -25,7 +25,7 @@ pub(super) fn write(files: &dyn Files, log: &Path, batches: &Batches) -> io::Res
     let mut to = Writer::new();
     to.raw(MAGIC);
     for batch in batches {
-        if let Place::Log(_, offset) = batch.place {
+        if let BatchStorage::Log(_, offset) = batch.place {
             to.u64(offset);
             to.u8(batch.is_carried.into());
             batch.summary.encode(&mut to);
@@ -52,7 +52,7 @@ pub(super) fn read(files: &dyn Files, log: &LogFile) -> Option<(Batches, u64)> {
         let batch = StoredBatch {
             summary,
             is_carried,
-            place: Place::Log(log.clone(), offset),
+            place: BatchStorage::Log(log.clone(), offset),
         };
         end = offset + batch.frame_bytes();
         batches.push_back(Arc::new(batch));

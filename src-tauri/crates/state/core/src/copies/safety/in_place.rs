@@ -27,8 +27,8 @@ impl FoldersInPlace {
     /// # Errors
     /// The catalogue cannot be read.
     pub fn of(places: &CopyHolders, view: &View) -> Result<Self> {
-        let backup = places.core.copies().backup_place.folder();
-        let backup_disk = places.core.copies().backup_place.disk_id();
+        let backup = places.core.copies().known_backup.folder();
+        let backup_disk = places.core.copies().known_backup.disk_id();
         let is_apart = |status: &Status| {
             // A disk with both can have another letter than that at which either was last found.
             let is_same_disk = backup_disk.is_some() && backup_disk == status.folder.disk.id;

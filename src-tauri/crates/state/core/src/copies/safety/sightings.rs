@@ -11,7 +11,7 @@ use crate::unseen::is_overdue;
 
 /// Where a copy is.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Place {
+pub enum CopyLocation {
     /// On the device with this id and name.
     Device(DeviceId, String),
     /// In the backup, or on the backup disk, with this name in the ledger.
@@ -22,7 +22,7 @@ pub enum Place {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Absent {
     /// The place.
-    pub place: Place,
+    pub place: CopyLocation,
     /// When it was last seen, in Unix milliseconds. `None` if that is not known.
     pub seen_ms: Option<i64>,
     /// Whether that is too long ago for its copies to count.

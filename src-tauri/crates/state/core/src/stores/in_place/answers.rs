@@ -23,7 +23,7 @@ use super::{InPlace, key_of_real};
 use crate::error::{IoContext, Result};
 
 pub use error::AnswerError;
-pub use new_place::NewPlace;
+pub use new_place::NewFolder;
 
 /// A file of which only the ledger knows.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -26,11 +26,11 @@ pub(super) fn to_wire(change: &SettingsChange) -> proto::SettingsChanged {
         query: query.clone(),
     });
     proto::SettingsChanged {
-        bucket: change
-            .bucket
+        backup: change
+            .backup
             .as_ref()
             .map(|b| b.clone().unwrap_or_default()),
-        bucket_encrypted: change.bucket_encrypted,
+        backup_encrypted: change.backup_encrypted,
         scrub_every_s: change.scrub_every.map(Span::as_seconds),
         placements: placements.collect(),
         prune_after_s: change
@@ -178,8 +178,8 @@ pub(super) fn from_wire(change: proto::SettingsChanged) -> Result<SettingsChange
         phones: change.phones,
         secrets_version: change.secrets_version,
         placements: placements.collect::<Result<_, DecodeError>>()?,
-        bucket: change.bucket.map(|b| Some(b).filter(|b| !b.is_empty())),
-        bucket_encrypted: change.bucket_encrypted,
+        backup: change.backup.map(|b| Some(b).filter(|b| !b.is_empty())),
+        backup_encrypted: change.backup_encrypted,
         scrub_every: change.scrub_every_s.map(span).transpose()?,
         prune_after: prune_after.transpose()?,
         time_zone: change

@@ -24,7 +24,7 @@ const SPARE_BYTES: u64 = 10 << 20;
 const UNNAMED: &str = "Photos";
 
 /// A new folder that has room for the files of a missing one.
-pub struct NewPlace {
+pub struct NewFolder {
     path: PathBuf,
     disk: Disk,
     /// The files to write there, and those that cannot be.
@@ -32,7 +32,7 @@ pub struct NewPlace {
     others: Vec<ListedFile>,
 }
 
-impl NewPlace {
+impl NewFolder {
     /// The path of the new folder.
     pub fn path(&self) -> &Path {
         &self.path
@@ -57,7 +57,7 @@ impl InPlace {
         asked: &Asked,
         place: &Path,
         available: &HashSet<FileHash>,
-    ) -> Result<NewPlace> {
+    ) -> Result<NewFolder> {
         let old = &asked.folder;
         let lacking = self.lacking(asked);
         let (wanted, others): (Vec<_>, Vec<_>) = lacking
@@ -81,7 +81,7 @@ impl InPlace {
             return Err(AnswerError::Taken(escaped_path(&path)).into());
         }
         check_room(place, wanted.iter().map(|file| file.state().size).sum())?;
-        Ok(NewPlace {
+        Ok(NewFolder {
             path,
             disk,
             wanted,
@@ -93,12 +93,12 @@ impl InPlace {
     pub fn get_back(
         &self,
         asked: &Asked,
-        NewPlace {
+        NewFolder {
             path,
             disk,
             wanted,
             others,
-        }: NewPlace,
+        }: NewFolder,
     ) -> Result<FolderId> {
         let old = &asked.folder;
         let _alone = self.searching.lock();

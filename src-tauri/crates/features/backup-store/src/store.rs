@@ -1,4 +1,4 @@
-//! An open bucket: the basic requests that everything else uses, and their errors.
+//! An open backup: the basic requests that everything else uses, and their errors.
 
 use std::fmt;
 use std::path::PathBuf;
@@ -18,30 +18,30 @@ use crate::address::Address;
 use crate::cloud::Cloud;
 use crate::credentials::Variables;
 use crate::encryption::{Seal, SealError};
-use crate::error::BucketError;
+use crate::error::BackupStoreError;
 use crate::guard::Guard;
 use crate::opening;
 
-/// A bucket. Clones share its connections. It is displayed by the name that the household's ledger has for it.
+/// A backup. Clones share its connections. It is displayed by the name that the household's ledger has for it.
 #[derive(Clone, derive_more::Display)]
 #[display("{}", ledger_name.as_ref().unwrap_or(name))]
-pub struct Bucket {
+pub struct BackupStore {
     pub(crate) store: Arc<dyn ObjectStore>,
     /// Its name in errors.
     pub(crate) name: Arc<str>,
     /// Its name in the ledger, if that does not follow from its address.
     pub(crate) ledger_name: Option<Arc<str>>,
-    /// The local folder, if the bucket is one.
+    /// The local folder, if the backup is one.
     pub(crate) folder: Option<PathBuf>,
-    /// The cloud, if the bucket is in one.
+    /// The cloud, if the backup is in one.
     pub(crate) cloud: Option<Arc<Cloud>>,
     /// What the local folder must contain.
     pub(crate) guard: Option<Arc<Guard>>,
-    /// Identifies this opening of a bucket within the process.
+    /// Identifies this opening of a backup within the process.
     opening: u64,
-    /// Encrypts the contents, if the bucket is encrypted.
+    /// Encrypts the contents, if the backup is encrypted.
     pub(crate) seal: Option<Arc<Seal>>,
-    /// The household's keys, whether or not they encrypt this bucket.
+    /// The household's keys, whether or not they encrypt this backup.
     pub(crate) household_seal: Option<Arc<Seal>>,
     /// What was found out about its store.
     pub(crate) abilities: Arc<Abilities>,
@@ -52,7 +52,7 @@ pub struct Bucket {
 pub(crate) struct Abilities {
     /// Whether it creates an object only if that does not exist.
     pub(crate) conditional: OnceCell<bool>,
-    /// Whether the bucket had the marker of `unconditional` when it was first asked.
+    /// Whether the backup had the marker of `unconditional` when it was first asked.
     pub(crate) has_marker: OnceCell<bool>,
     /// Set once this device has made sure of that marker.
     pub(crate) marker_written: OnceCell<()>,
@@ -62,28 +62,28 @@ pub(crate) struct Abilities {
     pub(crate) leftover: Mutex<Option<Path>>,
 }
 
-/// Number of buckets that this process has opened.
+/// Number of backups that this process has opened.
 static OPENED: AtomicU64 = AtomicU64::new(0);
 
-impl fmt::Debug for Bucket {
+impl fmt::Debug for BackupStore {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         // A store's own debug output may contain its credentials.
         write!(f, "Bucket({})", self.name)
     }
 }
 
-impl Bucket {
-    /// Opens the bucket at `address` with the settings in `variables` (names and values, as in
+impl BackupStore {
+    /// Opens the backup at `address` with the settings in `variables` (names and values, as in
     /// `std::env::vars`): `AZURE_*`, `AWS_*` and `KINFOLIO_CLOUD_METADATA`. Sends no request: see
-    /// [`Bucket::reach`].
+    /// [`BackupStore::reach`].
     ///
     /// # Errors
-    /// [`BucketError::BadSetup`], [`BucketError::NoCredentials`]; [`BucketError::NoSuchBucket`] for
+    /// [`BackupStoreError::BadSetup`], [`BackupStoreError::NoCredentials`]; [`BackupStoreError::NoSuchBucket`] for
     /// a folder that is missing.
     pub fn open(
         address: &Address,
         variables: impl IntoIterator<Item = (String, String)>,
-    ) -> Result<Self, BucketError> {
+    ) -> Result<Self, BackupStoreError> {
         let (store, cloud) = opening::open(address, &Variables::new(variables))?;
         Ok(Self {
             store,
@@ -99,13 +99,13 @@ impl Bucket {
         })
     }
 
-    /// A bucket in memory, which ends with the process.
+    /// A backup in memory, which ends with the process.
     #[must_use]
     pub fn in_memory() -> Self {
         Self::on(Arc::new(InMemory::new()), "memory")
     }
 
-    /// A bucket on a store without an address.
+    /// A backup on a store without an address.
     pub(crate) fn on(store: Arc<dyn ObjectStore>, name: &str) -> Self {
         Self {
             store,
@@ -121,14 +121,14 @@ impl Bucket {
         }
     }
 
-    /// The same bucket, encrypted on this device with keys derived from the secret 32-byte `key`.
+    /// The same backup, encrypted on this device with keys derived from the secret 32-byte `key`.
     /// The store only receives data that it cannot read. Call this before anything is stored, see
-    /// [`Bucket::reach`].
+    /// [`BackupStore::reach`].
     pub fn encrypted(self, key: &[u8; 32]) -> Self {
         self.with_keys(Arc::new(Seal::new(key)), true)
     }
 
-    /// The same bucket with the household's keys. One that is not encrypted needs them only to tell
+    /// The same backup with the household's keys. One that is not encrypted needs them only to tell
     /// who has the newest.
     pub fn with_keys(mut self, seal: Arc<Seal>, is_encrypted: bool) -> Self {
         self.seal = is_encrypted.then(|| Arc::clone(&seal));
@@ -154,8 +154,8 @@ impl Bucket {
         self.seal.is_some()
     }
 
-    /// Distinguishes this opening of the bucket from all others in this process. What was known of
-    /// the bucket before may no longer be true.
+    /// Distinguishes this opening of the backup from all others in this process. What was known of
+    /// the backup before may no longer be true.
     pub fn opening(&self) -> u64 {
         self.opening
     }
@@ -165,12 +165,12 @@ impl Bucket {
         self.folder.is_some()
     }
 
-    /// The local folder, if the bucket is one.
+    /// The local folder, if the backup is one.
     pub fn folder(&self) -> Option<&std::path::Path> {
         self.folder.as_deref()
     }
 
-    /// An object's name in the bucket.
+    /// An object's name in the backup.
     pub(crate) fn at(&self, real: &Path) -> Path {
         match &self.seal {
             Some(seal) => seal.name(real),
@@ -178,8 +178,8 @@ impl Bucket {
         }
     }
 
-    /// Encrypts a small object, if the bucket is encrypted.
-    pub(crate) fn seal(&self, real: &Path, bytes: Bytes) -> Result<Bytes, BucketError> {
+    /// Encrypts a small object, if the backup is encrypted.
+    pub(crate) fn seal(&self, real: &Path, bytes: Bytes) -> Result<Bytes, BackupStoreError> {
         match &self.seal {
             Some(seal) => seal
                 .seal(real, &bytes)
@@ -188,8 +188,8 @@ impl Bucket {
         }
     }
 
-    /// Decrypts a small object, if the bucket is encrypted.
-    pub(crate) fn unseal(&self, real: &Path, bytes: Bytes) -> Result<Bytes, BucketError> {
+    /// Decrypts a small object, if the backup is encrypted.
+    pub(crate) fn unseal(&self, real: &Path, bytes: Bytes) -> Result<Bytes, BackupStoreError> {
         match &self.seal {
             Some(seal) => seal
                 .open(real, &bytes)
@@ -198,45 +198,45 @@ impl Bucket {
         }
     }
 
-    pub(crate) fn sealed(&self, real: &Path, error: SealError) -> BucketError {
-        let bucket = self.name.to_string();
+    pub(crate) fn sealed(&self, real: &Path, error: SealError) -> BackupStoreError {
+        let backup = self.name.to_string();
         match error {
-            SealError::WrongKey => BucketError::WrongKey { bucket },
+            SealError::WrongKey => BackupStoreError::WrongKey { backup },
             SealError::Altered => self.damaged(real, "its content does not belong to this name"),
-            SealError::Unsealed => BucketError::Failed {
-                bucket,
+            SealError::Unsealed => BackupStoreError::Failed {
+                backup,
                 detail: format!("{real} cannot be encrypted"),
             },
         }
     }
 
     /// Whether the object exists.
-    pub(crate) async fn has(&self, path: &Path) -> Result<bool, BucketError> {
+    pub(crate) async fn has(&self, path: &Path) -> Result<bool, BackupStoreError> {
         match self.store.head(&self.at(path)).await {
             Ok(_) => Ok(true),
             Err(error) => match self.error(path, &error) {
-                BucketError::Missing { .. } => Ok(false),
+                BackupStoreError::Missing { .. } => Ok(false),
                 error => Err(error),
             },
         }
     }
 
-    /// All objects in the bucket, in no particular order: names and lengths in bytes.
+    /// All objects in the backup, in no particular order: names and lengths in bytes.
     ///
     /// # Errors
-    /// Within the stream: the problem with the bucket.
-    pub fn list(&self) -> BoxStream<'static, Result<(String, u64), BucketError>> {
-        let bucket = self.clone();
+    /// Within the stream: the problem with the backup.
+    pub fn list(&self) -> BoxStream<'static, Result<(String, u64), BackupStoreError>> {
+        let backup = self.clone();
         let listed = self.store.list(None);
         let listed = listed.map_ok(|found| (found.location.to_string(), found.size));
         listed
-            .map_err(move |error| bucket.error_all(&error))
+            .map_err(move |error| backup.error_all(&error))
             .boxed()
     }
 
     /// Creates a small object. Returns false if it already exists; then it is not changed.
     /// Without conditional writes, two devices that do this at the same time may both succeed.
-    pub(crate) async fn create(&self, path: &Path, bytes: Bytes) -> Result<bool, BucketError> {
+    pub(crate) async fn create(&self, path: &Path, bytes: Bytes) -> Result<bool, BackupStoreError> {
         let bytes = self.seal(path, bytes)?;
         self.create_raw(path, &self.at(path), bytes).await
     }
@@ -246,7 +246,7 @@ impl Bucket {
         real: &Path,
         at: &Path,
         bytes: Bytes,
-    ) -> Result<bool, BucketError> {
+    ) -> Result<bool, BackupStoreError> {
         self.is_mounted()?;
         if let Some(folder) = &self.folder {
             return self.create_in_folder(folder, real, at, bytes).await;
@@ -281,7 +281,7 @@ impl Bucket {
         real: &Path,
         at: &Path,
         bytes: Bytes,
-    ) -> Result<bool, BucketError> {
+    ) -> Result<bool, BackupStoreError> {
         match self.store.head(at).await {
             Ok(_) => return Ok(false),
             Err(object_store::Error::NotFound { .. }) => {}
@@ -293,11 +293,11 @@ impl Bucket {
     }
 
     /// Deletes an object. Does nothing if it does not exist.
-    pub(crate) async fn delete(&self, path: &Path) -> Result<(), BucketError> {
+    pub(crate) async fn delete(&self, path: &Path) -> Result<(), BackupStoreError> {
         self.delete_raw(path, &self.at(path)).await
     }
 
-    pub(crate) async fn delete_raw(&self, path: &Path, at: &Path) -> Result<(), BucketError> {
+    pub(crate) async fn delete_raw(&self, path: &Path, at: &Path) -> Result<(), BackupStoreError> {
         match self.store.delete(at).await {
             Ok(()) | Err(object_store::Error::NotFound { .. }) => Ok(()),
             Err(error) => Err(self.error(path, &error).of_deletion()),
@@ -305,7 +305,7 @@ impl Bucket {
     }
 
     /// Writes a small object, and replaces an existing one.
-    pub(crate) async fn replace(&self, path: &Path, bytes: Bytes) -> Result<(), BucketError> {
+    pub(crate) async fn replace(&self, path: &Path, bytes: Bytes) -> Result<(), BackupStoreError> {
         self.is_mounted()?;
         let bytes = self.seal(path, bytes)?;
         let put = self
@@ -317,12 +317,12 @@ impl Bucket {
     }
 
     /// Reads a whole small object.
-    pub(crate) async fn read(&self, path: &Path) -> Result<Bytes, BucketError> {
+    pub(crate) async fn read(&self, path: &Path) -> Result<Bytes, BackupStoreError> {
         let stored = self.read_raw(path, &self.at(path)).await?;
         self.unseal(path, stored)
     }
 
-    pub(crate) async fn read_raw(&self, real: &Path, at: &Path) -> Result<Bytes, BucketError> {
+    pub(crate) async fn read_raw(&self, real: &Path, at: &Path) -> Result<Bytes, BackupStoreError> {
         let found = self.store.get(at).await;
         let found = found.map_err(|error| self.error(real, &error))?;
         found
@@ -331,29 +331,35 @@ impl Bucket {
             .map_err(|error| self.error(real, &error))
     }
 
-    pub(crate) fn error(&self, path: &Path, error: &object_store::Error) -> BucketError {
-        match BucketError::of(&self.name, path.as_ref(), error) {
+    pub(crate) fn error(&self, path: &Path, error: &object_store::Error) -> BackupStoreError {
+        match BackupStoreError::of(&self.name, path.as_ref(), error) {
             // The object may be missing only because another folder is mounted here.
-            missing @ BucketError::Missing { .. } => self.is_mounted().err().unwrap_or(missing),
+            missing @ BackupStoreError::Missing { .. } => {
+                self.is_mounted().err().unwrap_or(missing)
+            }
             error => error,
         }
     }
 
-    /// If a write reports that something is missing, it is the bucket itself.
-    pub(crate) fn error_writing(&self, path: &Path, error: &object_store::Error) -> BucketError {
+    /// If a write reports that something is missing, it is the backup itself.
+    pub(crate) fn error_writing(
+        &self,
+        path: &Path,
+        error: &object_store::Error,
+    ) -> BackupStoreError {
         match self.error(path, error) {
-            BucketError::Missing { bucket, .. } => BucketError::NoSuchBucket { bucket },
+            BackupStoreError::Missing { backup, .. } => BackupStoreError::NoSuchBucket { backup },
             other => other,
         }
     }
 
-    pub(crate) fn error_all(&self, error: &object_store::Error) -> BucketError {
+    pub(crate) fn error_all(&self, error: &object_store::Error) -> BackupStoreError {
         self.error_writing(&Path::default(), error)
     }
 
-    pub(crate) fn damaged(&self, path: &Path, reason: impl Into<String>) -> BucketError {
-        BucketError::Damaged {
-            bucket: self.name.to_string(),
+    pub(crate) fn damaged(&self, path: &Path, reason: impl Into<String>) -> BackupStoreError {
+        BackupStoreError::Damaged {
+            backup: self.name.to_string(),
             object: path.to_string(),
             reason: reason.into(),
         }

@@ -7,11 +7,11 @@ use kinfolio_node::DeviceId;
 
 use crate::marker::Refused;
 
-/// The status of the bucket on this device.
+/// The status of the backup on this device.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Status {
-    /// The bucket's address. `None` if the configured address is not valid.
-    pub bucket: Option<String>,
+    /// The backup's address. `None` if the configured address is not valid.
+    pub backup: Option<String>,
     /// Whether its contents are encrypted. Before the first contact: whether they should be.
     pub encrypted: bool,
     /// Whether it votes in the household.
@@ -82,7 +82,7 @@ pub struct LateChanges {
     pub reason: WaitReason,
 }
 
-/// One of the disks that alternate at the bucket's address.
+/// One of the disks that alternate at the backup's address.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Disk {
     /// Its id, or `first`.

@@ -1,6 +1,6 @@
-//! This device's connection to the household's bucket, and its status. The bucket is opened when it
+//! This device's connection to the household's backup, and its status. The backup is opened when it
 //! is first needed, and opening is retried until it succeeds: a disk may be mounted after the
-//! library is opened, and the household may choose another bucket at any time.
+//! library is opened, and the household may choose another backup at any time.
 
 mod finding;
 mod state;
@@ -9,14 +9,14 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use kinfolio_backup_branches::{Part, as_bucket_error, bucket_error};
-use kinfolio_backup_store::{Address, Bucket, BucketError, Contents, Seal};
+use kinfolio_backup_branches::{Part, as_store_error, store_error};
+use kinfolio_backup_store::{Address, BackupStore, BackupStoreError, Contents, Seal};
 use kinfolio_catalog::{FileHash, Settings};
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::layout::Layout;
-use kinfolio_core::lifecycle::opening::Parts;
-use kinfolio_core::services::{BackupPlace, RestoreMode};
+use kinfolio_core::lifecycle::opening::CoreParts;
+use kinfolio_core::services::{KnownBackup, RestoreMode};
 use kinfolio_environment::now_ms;
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_messages::Trouble;
@@ -30,20 +30,20 @@ use crate::keys::{Keys, fingerprint};
 use crate::knowledge::Knowledge;
 use crate::local::{FoundFolder, LocalFile, folder_of};
 use crate::marker::KnownHousehold;
-use crate::origin::SourceBucket;
+use crate::origin::RestoreSource;
 use crate::work::Work;
 
 pub(crate) use finding::is_absent;
 pub use state::{Disk, LateChanges, Status};
 
-/// The environment variable with the bucket's address. It overrides the household's setting.
+/// The environment variable with the backup's address. It overrides the household's setting.
 const URL: &str = "KINFOLIO_BUCKET_URL";
 
-/// The environment variable that, set to 1, turns on encryption for a new bucket.
+/// The environment variable that, set to 1, turns on encryption for a new backup.
 const ENCRYPTED: &str = "KINFOLIO_BUCKET_ENCRYPTED";
 
-/// The configured bucket, if there is one.
-pub struct Link {
+/// The configured backup, if there is one.
+pub struct BackupConnection {
     /// The address from this device's environment. It may contain secrets that must not be shown.
     environment: Option<String>,
     /// The library's folder.
@@ -58,8 +58,8 @@ pub struct Link {
     disk_changes: watch::Sender<u64>,
     /// What is needed to recognise the household's disks.
     household: KnownHousehold,
-    /// The bucket that this device was restored from.
-    pub(crate) origin: SourceBucket,
+    /// The backup that this device was restored from.
+    pub(crate) origin: RestoreSource,
     pub(crate) knowledge: Knowledge,
     pub(crate) keys: Keys,
     pub(crate) archived: Archived,
@@ -71,14 +71,14 @@ struct State {
     url: Option<String>,
     /// Whether the household wants it encrypted.
     encrypted: bool,
-    opened: Option<Arc<Bucket>>,
-    /// Whether some work has failed because the bucket may have a newer key.
+    opened: Option<Arc<BackupStore>>,
+    /// Whether some work has failed because the backup may have a newer key.
     lacks_key: bool,
     /// The fingerprint of the keys with which it was last handed out.
     keys: String,
     /// The folder at the address, if it was missing and another one was opened instead.
     awaited: Option<PathBuf>,
-    /// The household's name for the bucket that was opened last.
+    /// The household's name for the backup that was opened last.
     name: Option<String>,
     /// The address in that name, also from before this process began.
     known_at: Option<String>,
@@ -87,12 +87,12 @@ struct State {
     troubles: BTreeMap<Work, Trouble>,
 }
 
-impl Link {
+impl BackupConnection {
     /// Uses the address from this process's environment, or else the household's setting.
     ///
     /// # Errors
     /// It cannot be read which backup this device was restored from.
-    pub fn new(layout: &Layout, parts: &Parts) -> Result<Self> {
+    pub fn new(layout: &Layout, parts: &CoreParts) -> Result<Self> {
         let root = layout.root();
         let url = kinfolio_environment::variable(URL).map(|url| url.to_string_lossy().into_owned());
         Ok(Self {
@@ -108,7 +108,7 @@ impl Link {
                 catalog: parts.catalog.clone(),
                 node: parts.node.clone(),
             },
-            origin: SourceBucket::of(root)?,
+            origin: RestoreSource::of(root)?,
             knowledge: Knowledge::read(root),
             keys: Keys::new(root, parts.node.clone()),
             archived: Archived::read(root),
@@ -118,20 +118,20 @@ impl Link {
     /// Whether it is a folder that has not been assigned to a backup yet.
     pub(crate) fn is_unmarked(&self) -> bool {
         let opened = self.lock().opened.clone();
-        opened.is_some_and(|bucket| !bucket.is_marked())
+        opened.is_some_and(|store| !store.is_marked())
     }
 
-    /// As [`BackupPlace::connected_name`], but it does not wait for a busy disk. This is only for showing it.
+    /// As [`KnownBackup::connected_name`], but it does not wait for a busy disk. This is only for showing it.
     pub(crate) fn shown_as_connected(&self) -> Option<String> {
         let opened = self.lock().opened.clone();
-        let busy = opened.filter(|bucket| bucket.is_marked() && bucket.is_busy());
-        busy.map(|bucket| bucket.to_string())
+        let busy = opened.filter(|store| store.is_marked() && store.is_busy());
+        busy.map(|store| store.to_string())
             .or_else(|| self.connected_name())
     }
 
-    /// Opens the bucket. `None` if none is set. The first time, this checks whether the bucket is
+    /// Opens the backup. `None` if none is set. The first time, this checks whether the backup is
     /// encrypted. A folder is checked again whenever its disk may have changed.
-    pub(crate) async fn open(&self) -> Option<Result<Arc<Bucket>>> {
+    pub(crate) async fn open(&self) -> Option<Result<Arc<BackupStore>>> {
         let awaited = self.lock().awaited.clone();
         if awaited.is_some_and(|folder| block_in_place(|| folder.is_dir())) {
             self.reconnect();
@@ -140,27 +140,27 @@ impl Link {
             let state = self.lock();
             (state.url.clone()?, state.opened.clone())
         };
-        if let Some(bucket) = opened {
-            if bucket.is_in_place() {
-                return Some(self.update_keys(&bucket).await.map(|()| bucket));
+        if let Some(store) = opened {
+            if store.is_in_place() {
+                return Some(self.update_keys(&store).await.map(|()| store));
             }
             // A disk that was pulled out may have lost its last writes, so it is opened and checked again.
-            self.lock().opened.take_if(|now| Arc::ptr_eq(now, &bucket));
+            self.lock().opened.take_if(|now| Arc::ptr_eq(now, &store));
         }
         let opened = self.reopen(&url).await;
         Some(opened.map_err(|error| self.note_refusal(error)))
     }
 
-    /// Makes sure that an open bucket has the newest key that this device can know of.
-    pub(crate) async fn update_keys(&self, bucket: &Bucket) -> Result<()> {
-        self.seal(bucket.is_encrypted())?;
-        let keys = fingerprint(bucket);
+    /// Makes sure that an open backup has the newest key that this device can know of.
+    pub(crate) async fn update_keys(&self, store: &BackupStore) -> Result<()> {
+        self.seal(store.is_encrypted())?;
+        let keys = fingerprint(store);
         if self.lock().keys != keys {
-            bucket.leave_key_notices().await.map_err(bucket_error)?;
+            store.leave_key_notices().await.map_err(store_error)?;
             self.lock().keys = keys;
         }
         let lacks_key = std::mem::take(&mut self.lock().lacks_key);
-        if lacks_key && self.keys.learn_from(bucket).await? {
+        if lacks_key && self.keys.learn_from(store).await? {
             self.reconnect();
         }
         Ok(())
@@ -174,84 +174,84 @@ impl Link {
         }
     }
 
-    async fn reopen(&self, url: &str) -> Result<Arc<Bucket>> {
+    async fn reopen(&self, url: &str) -> Result<Arc<BackupStore>> {
         let awaited = folder_of(url)
             .filter(|folder| folder.is_absolute() && !block_in_place(|| folder.is_dir()));
-        let (bucket, wrong) = self.find(url).await?;
-        let bucket = Arc::new(bucket);
+        let (store, wrong) = self.find(url).await?;
+        let store = Arc::new(store);
         // The disk is asked before the state is locked, because requests need that too.
-        let found = block_in_place(|| FoundFolder::new(url, &bucket, &self.root));
+        let found = block_in_place(|| FoundFolder::new(url, &store, &self.root));
         let before = self.lock().opened.clone();
         let outdated = before.filter(|one| !one.is_in_place());
         let mut state = self.lock();
-        // The household may have chosen another bucket in the meantime.
+        // The household may have chosen another backup in the meantime.
         if state.url.as_deref() != Some(url) {
-            return Ok(bucket);
+            return Ok(store);
         }
         if let Some(faster) = &state.opened
             && outdated.is_none_or(|one| !Arc::ptr_eq(&one, faster))
         {
             return Ok(Arc::clone(faster));
         }
-        let name = Some(bucket.to_string());
+        let name = Some(store.to_string());
         if state.name != name {
             let status = &mut state.status;
             (status.blocks, status.waiting, status.lost) = (None, None, 0);
             status.backed_up = None;
             state.name = name;
         }
-        state.known_at = Some(address_of(&bucket.to_string()).to_owned());
-        state.status.bucket = Some(address_of(&bucket.local_name()).to_owned());
-        self.remember_folder(found, &bucket);
+        state.known_at = Some(address_of(&store.to_string()).to_owned());
+        state.status.backup = Some(address_of(&store.local_name()).to_owned());
+        self.remember_folder(found, &store);
         (state.status.refused, state.status.is_other_disk) = (None, false);
         state.status.is_disconnected = false;
-        state.status.encrypted = bucket.is_encrypted();
-        // The bucket is used as it is. The environment variable applies only to new buckets.
+        state.status.encrypted = store.is_encrypted();
+        // The backup is used as it is. The environment variable applies only to new backups.
         if let Some(wrong) = wrong.filter(|_| self.environment.is_none()) {
             state
                 .troubles
-                .insert(Work::Setting, Trouble::from(&bucket_error(wrong)));
+                .insert(Work::Setting, Trouble::from(&store_error(wrong)));
         }
-        state.opened = Some(Arc::clone(&bucket));
-        state.keys = fingerprint(&bucket);
+        state.opened = Some(Arc::clone(&store));
+        state.keys = fingerprint(&store);
         state.awaited = awaited;
         drop(state);
-        finding::remove_placeholder(&bucket);
+        finding::remove_placeholder(&store);
         self.notify_disk_change();
-        Ok(bucket)
+        Ok(store)
     }
 
-    /// The bucket at its address, without a check whether it is the household's.
-    pub(crate) async fn open_unchecked(&self) -> Result<Bucket> {
-        let url = self.address().ok_or(BackupError::NoBucket)?;
+    /// The backup at its address, without a check whether it is the household's.
+    pub(crate) async fn open_unchecked(&self) -> Result<BackupStore> {
+        let url = self.address().ok_or(BackupError::NoBackup)?;
         Ok(self.unlocked(&url).await?.0)
     }
 
-    /// The bucket with its key, if it needs one, and what is wrong with its encryption.
-    async fn unlocked(&self, url: &str) -> Result<(Bucket, Option<BucketError>)> {
-        let bucket = connect(&self.root, url)?;
+    /// The backup with its key, if it needs one, and what is wrong with its encryption.
+    async fn unlocked(&self, url: &str) -> Result<(BackupStore, Option<BackupStoreError>)> {
+        let store = connect(&self.root, url)?;
         let should_encrypt = self.should_encrypt();
-        let contents = bucket.contents().await.map_err(bucket_error)?;
-        let wrong = bucket.unfit(contents, should_encrypt);
+        let contents = store.contents().await.map_err(store_error)?;
+        let wrong = store.unfit(contents, should_encrypt);
         let is_encrypted = match (contents, should_encrypt) {
             // Nothing is stored unencrypted if it should be encrypted.
             (Contents::Plain, true) => {
-                return Err(bucket_error(BucketError::NotEncrypted {
-                    bucket: bucket.to_string(),
+                return Err(store_error(BackupStoreError::NotEncrypted {
+                    backup: store.to_string(),
                 }));
             }
             (Contents::Plain | Contents::Nothing, false) => false,
             (Contents::Encrypted, _) | (Contents::Nothing, true) => true,
         };
-        let bucket = match self.seal(is_encrypted)? {
-            Some(seal) => bucket.with_keys(seal, is_encrypted),
-            None => bucket,
+        let store = match self.seal(is_encrypted)? {
+            Some(seal) => store.with_keys(seal, is_encrypted),
+            None => store,
         };
-        self.keys.learn_from(&bucket).await?;
-        Ok((bucket, wrong))
+        self.keys.learn_from(&store).await?;
+        Ok((store, wrong))
     }
 
-    /// Opens the bucket again when it is next needed, and ends the pauses after errors.
+    /// Opens the backup again when it is next needed, and ends the pauses after errors.
     pub(crate) fn reconnect(&self) {
         let mut state = self.lock();
         (state.opened, state.awaited) = (None, None);
@@ -288,8 +288,8 @@ impl Link {
 
     /// Notes how a round of this work has ended.
     pub(crate) fn report(&self, work: Work, error: Option<&LibraryError>) {
-        if let Some(BucketError::KeyReplaced { .. } | BucketError::WrongKey { .. }) =
-            error.and_then(as_bucket_error)
+        if let Some(BackupStoreError::KeyReplaced { .. } | BackupStoreError::WrongKey { .. }) =
+            error.and_then(as_store_error)
         {
             self.lock().lacks_key = true;
         }
@@ -322,18 +322,18 @@ impl Link {
             return;
         }
         if now.troubles.is_empty() {
-            tracing::info!(bucket = now.status.bucket, "the bucket works again");
+            tracing::info!(bucket = now.status.backup, "the bucket works again");
         }
         drop(now);
         // Other work may succeed again, too.
         self.end_pauses();
     }
 
-    /// Notes that the open bucket holds this segment. If the segment is missing later, it is
-    /// another or an older bucket.
+    /// Notes that the open backup holds this segment. If the segment is missing later, it is
+    /// another or an older backup.
     pub(crate) fn expect_segment(&self, part: &Part, number: u64) {
-        if let Some(bucket) = &self.lock().opened {
-            bucket.expect_segment(part.folder().as_deref(), number);
+        if let Some(store) = &self.lock().opened {
+            store.expect_segment(part.folder().as_deref(), number);
         }
     }
 
@@ -342,24 +342,24 @@ impl Link {
         self.disk_changes.send_modify(|times| *times += 1);
     }
 
-    /// Whether a new bucket should be encrypted.
+    /// Whether a new backup should be encrypted.
     fn should_encrypt(&self) -> bool {
         kinfolio_environment::variable(ENCRYPTED).is_some_and(|value| value == "1")
-            || self.agreed.borrow().bucket_encrypted
+            || self.agreed.borrow().backup_encrypted
     }
 
-    /// The state of the bucket that is set now.
+    /// The state of the backup that is set now.
     fn lock(&self) -> MutexGuard<'_, State> {
         let mut state = self.state.lock();
         let url = match &self.environment {
             Some(url) => Some(url.clone()),
-            None => self.agreed.borrow().bucket.clone(),
+            None => self.agreed.borrow().backup.clone(),
         };
         let url = url.filter(|_| !self.origin.is_read_only());
-        let encrypted = self.agreed.borrow().bucket_encrypted;
+        let encrypted = self.agreed.borrow().backup_encrypted;
         if (state.url.as_ref(), state.encrypted) != (url.as_ref(), encrypted) {
             let address = url.as_deref().map(str::parse::<Address>).transpose();
-            let address = address.map_err(bucket_error);
+            let address = address.map_err(store_error);
             let trouble = address.as_ref().err().map(Trouble::from);
             let found = self
                 .local
@@ -378,7 +378,7 @@ impl Link {
                     .as_ref()
                     .map(|found| found.address_in_ledger().to_owned()),
                 status: Status {
-                    bucket: found
+                    backup: found
                         .map(|found| found.address)
                         .or(address.ok().flatten().map(|address| address.to_string())),
                     encrypted: self.should_encrypt(),
@@ -394,7 +394,7 @@ impl Link {
     }
 }
 
-impl BackupPlace for Link {
+impl KnownBackup for BackupConnection {
     fn name(&self) -> Option<String> {
         let name = self.lock().name.clone();
         name.or_else(|| self.address_in_ledger())
@@ -405,11 +405,11 @@ impl BackupPlace for Link {
         state
             .known_at
             .clone()
-            .or_else(|| state.status.bucket.clone())
+            .or_else(|| state.status.backup.clone())
     }
 
     fn address(&self) -> Option<String> {
-        self.lock().status.bucket.clone()
+        self.lock().status.backup.clone()
     }
 
     fn folder(&self) -> Option<std::path::PathBuf> {
@@ -428,8 +428,8 @@ impl BackupPlace for Link {
 
     fn connected_name(&self) -> Option<String> {
         let opened = self.lock().opened.clone();
-        let opened = opened.filter(|bucket| bucket.is_marked() && bucket.is_in_place());
-        opened.map(|bucket| bucket.to_string())
+        let opened = opened.filter(|store| store.is_marked() && store.is_in_place());
+        opened.map(|store| store.to_string())
     }
 
     fn disk_changes(&self) -> watch::Receiver<u64> {
@@ -448,8 +448,8 @@ impl BackupPlace for Link {
         let mut seen = self.local.get().seen;
         // A folder is closed within seconds when its disk goes.
         let opened = self.lock().opened.clone();
-        let connected = opened.filter(|bucket| bucket.is_folder() && bucket.is_marked());
-        seen.extend(connected.map(|bucket| (bucket.to_string(), now_ms())));
+        let connected = opened.filter(|store| store.is_folder() && store.is_marked());
+        seen.extend(connected.map(|store| (store.to_string(), now_ms())));
         seen
     }
 

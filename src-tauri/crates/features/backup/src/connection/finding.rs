@@ -2,22 +2,22 @@
 //!
 //! The device changes back to the household's path as soon as that exists.
 
-use kinfolio_backup_branches::as_bucket_error;
-use kinfolio_backup_store::{Address, Bucket, BucketError};
+use kinfolio_backup_branches::as_store_error;
+use kinfolio_backup_store::{Address, BackupStore, BackupStoreError};
 use kinfolio_common::files;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::services::BackupPlace;
+use kinfolio_core::services::KnownBackup;
 use kinfolio_environment::threads::block_in_place;
 
-use super::Link;
+use super::BackupConnection;
 use crate::local::{FoundFolder, folder_of, same_folder_elsewhere};
 use crate::marker::{DiskError, Refused, Setting, placeholder};
 
-/// A bucket, and what is wrong with its encryption.
-type Opened = (Bucket, Option<BucketError>);
+/// A backup, and what is wrong with its encryption.
+type Opened = (BackupStore, Option<BackupStoreError>);
 
-impl Link {
-    /// The bucket at the address that is set. If that folder is not here, one with the household's marker takes its
+impl BackupConnection {
+    /// The backup at the address that is set. If that folder is not here, one with the household's marker takes its
     /// place: the one that this device used last, or the same folder on another connected disk.
     pub(super) async fn find(&self, url: &str) -> Result<Opened> {
         let mut error = match self.recognised(url).await {
@@ -71,10 +71,10 @@ impl Link {
             .filter(|_| is_absent(&error) && self.has_disk_at_address())
             .filter(|address| !block_in_place(|| self.local.is_disk_in_other_use(address)));
         let is_other_disk = other_disk.is_some();
-        if let Some(bucket) = other_disk
+        if let Some(store) = other_disk
             && matches!(error.of_feature(), None | Some(DiskError::Empty { .. }))
         {
-            error = DiskError::NewDisk { bucket }.into();
+            error = DiskError::NewDisk { store }.into();
         }
         let refused = error.of_feature().and_then(DiskError::refused);
         let is_folder = self
@@ -94,24 +94,24 @@ impl Link {
     }
 
     async fn recognised(&self, url: &str) -> Result<Opened> {
-        let (bucket, wrong) = self.unlocked(url).await?;
-        let is_claimed = self.local.get().claimed.contains(&bucket.to_string());
-        if bucket.is_folder() {
+        let (store, wrong) = self.unlocked(url).await?;
+        let is_claimed = self.local.get().claimed.contains(&store.to_string());
+        if store.is_folder() {
             let setting = self.chosen_address().map(|address| Setting {
                 address,
                 is_new: self.local.get().folder.is_none(),
             });
-            let bucket = self
+            let store = self
                 .household
-                .recognise(bucket, is_claimed, setting.as_ref());
-            Ok((bucket.await?, wrong))
+                .recognise(store, is_claimed, setting.as_ref());
+            Ok((store.await?, wrong))
         } else {
-            Ok((bucket, wrong))
+            Ok((store, wrong))
         }
     }
 
-    pub(super) fn remember_folder(&self, found: Option<FoundFolder>, bucket: &Bucket) {
-        let marked = found.as_ref().filter(|_| bucket.is_marked());
+    pub(super) fn remember_folder(&self, found: Option<FoundFolder>, store: &BackupStore) {
+        let marked = found.as_ref().filter(|_| store.is_marked());
         let claimed = marked.map(|found| found.address.clone());
         let saved = self.local.change(|local| {
             local.folder = found;
@@ -127,13 +127,13 @@ impl Link {
 pub(crate) fn is_absent(error: &LibraryError) -> bool {
     error.of_feature::<DiskError>().is_some()
         || matches!(
-            as_bucket_error(error),
-            Some(BucketError::NoSuchBucket { .. })
+            as_store_error(error),
+            Some(BackupStoreError::NoSuchBucket { .. })
         )
 }
 
-pub(super) fn remove_placeholder(bucket: &Bucket) {
-    if let Some(placeholder) = placeholder(bucket).filter(|_| bucket.is_marked()) {
+pub(super) fn remove_placeholder(store: &BackupStore) {
+    if let Some(placeholder) = placeholder(store).filter(|_| store.is_marked()) {
         // Beside a marker it has no effect, so it does not matter if it stays.
         let _ = block_in_place(|| files::remove_file(placeholder));
     }
