@@ -38,6 +38,7 @@ mod folders;
 mod following;
 mod foreseen;
 mod full_disk;
+mod glossary;
 mod hidden;
 mod highlights;
 mod household;

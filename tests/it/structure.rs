@@ -95,7 +95,7 @@ const EVENTUALLY_MAX: usize = 107;
 const FILE_LINES_MAX: usize = 500;
 
 /// Lines of a file of tests.
-const TEST_FILE_LINES_MAX: usize = 1000;
+const TEST_FILE_LINES_MAX: usize = 700;
 
 /// Characters of a line of code.
 const LINE_CHARS_MAX: usize = 120;
@@ -103,7 +103,7 @@ const LINE_CHARS_MAX: usize = 120;
 /// Characters of a line in a test, where a line may be a row of a table.
 const TEST_LINE_CHARS_MAX: usize = 160;
 
-fn root() -> PathBuf {
+pub(crate) fn root() -> PathBuf {
     let tests = Path::new(env!("CARGO_MANIFEST_DIR"));
     // Without a `tests/..`, which would make every file one of a test.
     tests.parent().unwrap().to_path_buf()
@@ -380,7 +380,9 @@ fn files_and_lines_are_not_too_long() {
     let mut faults = Vec::new();
     for path in sources() {
         let text = fs::read_to_string(&path).unwrap();
-        let lines = text.lines().count();
+        // Comments do not count, so that the limit is never a reason to leave out an explanation.
+        let is_code = |line: &&str| !line.trim_start().starts_with("//");
+        let lines = text.lines().filter(is_code).count();
         let is_test = path.components().any(|part| {
             matches!(
                 part.as_os_str().to_str(),
@@ -394,7 +396,7 @@ fn files_and_lines_are_not_too_long() {
         };
         if lines > lines_max {
             faults.push(format!(
-                "{}: {lines} lines, {lines_max} at most",
+                "{}: {lines} lines of code, {lines_max} at most",
                 path.display()
             ));
         }
