@@ -202,8 +202,8 @@ pub async fn record(ingest: &Ingest, upload: Upload, received: Received) -> Resu
     let notes = (!notes.is_empty()).then(|| LibraryEdit::Uploads(notes).encode());
     let import = upload.import.unwrap_or_else(|| ImportId(random()));
     let mut admission = Admission::new(ingest, import, &upload.origin);
-    admission.holds = upload.holds;
-    admission.inbox_path.clone_from(&upload.inbox_path);
+    admission.policy.holds = upload.holds;
+    admission.policy.inbox_path.clone_from(&upload.inbox_path);
     let origin = upload.origin.clone();
     let mut uploaded = Uploaded {
         id,

@@ -14,7 +14,6 @@ use kinfolio_core::error::Result;
 use kinfolio_core::reading::earlier_values::Past;
 use kinfolio_core::reading::labels::may_be_shared;
 use kinfolio_core::replacement::{Content, Relation};
-use kinfolio_core::stores::in_place::Move;
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::edit_context;
 use kinfolio_formats::Described;
@@ -26,10 +25,24 @@ use tokio::time::Instant;
 
 use super::Admission;
 use crate::filling_gaps::change_of;
-use crate::origin::Origin;
 use crate::sources::{Source, values_mark};
 use crate::versions::{self, Arrived, Earlier, NewFile};
 use crate::{Ingest, contents, messages};
+
+/// What a new file inherits from the earlier file whose place it has taken.
+pub(super) enum Inheritance {
+    /// The file is another shot and inherits nothing, as when a card uses a name again.
+    Nothing,
+    /// The file becomes a photo of its own, which is hidden or archived if the earlier photo is.
+    State {
+        /// Whether the new photo is listed in the folder of the earlier photo.
+        takes_folder: bool,
+        /// Whether the new photo follows the earlier photo into the trash.
+        goes_to_trash: bool,
+    },
+    /// The file becomes a version of the earlier photo. These are the values in the file and its sidecars.
+    Version(Box<FileValues>),
+}
 
 /// A known file that has changed, or whose sidecar has.
 struct Changed {
@@ -58,7 +71,7 @@ impl Admission {
             }
         }
         // Another program may have saved it again and moved it, and nobody looks at what a worker imports.
-        if self.origin == Origin::WatchedFolder
+        if self.policy.is_automatic()
             && let Some(ms) = versions::recorded_ms(&file.metadata)
         {
             let shots = match &mut self.hidden_shots {
@@ -77,7 +90,7 @@ impl Admission {
         let may_be_purged = earlier
             .as_ref()
             .is_some_and(|one| one.photo.purged && one.relation == Relation::Unclear);
-        let is_in_doubt = may_be_purged && !self.rights.restores_purged;
+        let is_in_doubt = may_be_purged && !self.policy.rights.restores_purged;
         if is_in_doubt {
             file.described.doubt_visibility();
         }
@@ -89,25 +102,33 @@ impl Admission {
         file: &mut Prepared,
         same_picture: &[FileHash],
     ) -> Result<Option<Earlier>> {
-        if self.origin.sender().is_some() {
-            let (here, origin, file) = (self.ingest.clone(), self.origin.clone(), file.clone());
-            let path = self.inbox_path.clone();
+        if self.policy.origin.sender().is_some() {
+            let (here, origin, file) = (
+                self.ingest.clone(),
+                self.policy.origin.clone(),
+                file.clone(),
+            );
+            let path = self.policy.inbox_path.clone();
             let find = move |view: &View| {
                 versions::sent_before(&here, view, &origin, &file, path.as_deref())
             };
             return self.ingest.read(find).await;
         }
-        let Some(source) = file.source.as_mut().filter(|_| self.origin.sees_hidden()) else {
+        let Some(source) = file
+            .source
+            .as_mut()
+            .filter(|_| self.policy.origin.sees_hidden())
+        else {
             return Ok(None);
         };
-        let (key, _) = self.note_source(file.id, source)?;
+        let (key, _) = self.paths.queue_source(&self.ingest, file.id, source)?;
         let source = source.clone();
         if same_picture.is_empty() && versions::at_path(&self.ingest, &key)?.is_empty() {
             return Ok(None);
         }
         let here = self.ingest.clone();
         let file = file.clone();
-        let is_automatic = self.origin == Origin::WatchedFolder;
+        let is_automatic = self.policy.is_automatic();
         let find = move |view: &View| {
             let arrived = Arrived {
                 file: NewFile::of(&file),
@@ -121,61 +142,107 @@ impl Admission {
         self.ingest.read(find).await
     }
 
-    /// Makes the record of a new file that of a version, if it is one and all devices support that. Otherwise it must
-    /// still not show what the earlier file hides. Returns the edit that has to follow the record.
-    pub(super) fn succeed(
+    /// Decides what the `record` of a new file inherits from the `earlier` file. This changes nothing.
+    pub(super) fn decide_inheritance(
+        &self,
+        record: &PhotoAdded,
+        earlier: &Earlier,
+        source: Option<&SourceFile>,
+    ) -> Result<Inheritance> {
+        let photo = &earlier.photo;
+        let was_in_place = self.ingest.stores().in_place.contains(&photo.id);
+        if earlier.relation == Relation::Other && !was_in_place {
+            return Ok(Inheritance::Nothing);
+        }
+        // The values together with the sidecars are preferred. But a record without contents, as below
+        // `FeatureLevel::VERSIONS`, has no values at all and cannot be a version.
+        let own_values = record.metadata.contents.as_ref().map(|all| &all.values);
+        let values = source
+            .and_then(|file| file.values.as_ref())
+            .filter(|_| own_values.is_some())
+            .or(own_values);
+        // A version with an edited picture, or one from a phone, needs a higher feature level than other versions.
+        let is_supported = earlier.relation == Relation::Version && source.is_some()
+            || feature_level::level(&self.ingest)? >= FeatureLevel::EDITED_VERSIONS;
+        let is_version =
+            earlier.is_same_shot() && earlier.may_join && is_supported && !photo.purged;
+        if let Some(values) = values.filter(|_| is_version) {
+            return Ok(Inheritance::Version(Box::new(values.clone())));
+        }
+        // If the new file is in a further folder of the photo, the photo's first folder belongs to another file.
+        let takes_folder = was_in_place && !photo.other_folders.contains(&record.folder);
+        let is_restored = photo.purged && self.policy.rights.restores_purged;
+        let goes_to_trash = earlier.is_same_shot() && photo.trashed && !is_restored;
+        Ok(Inheritance::State {
+            takes_folder,
+            goes_to_trash,
+        })
+    }
+
+    /// Carries out what [`Admission::decide_inheritance`] has decided. Returns the edit that moves the new photo to the
+    /// trash, if it needs one. That edit has to follow the record.
+    pub(super) fn apply_inheritance(
         &mut self,
+        inheritance: Inheritance,
         record: &mut PhotoAdded,
         earlier: &Earlier,
         source: Option<&SourceFile>,
     ) -> Result<Option<LibraryEdit>> {
         let photo = &earlier.photo;
-        let was_in_place = self.ingest.stores().in_place.contains(&photo.id);
-        if earlier.relation == Relation::Other && !was_in_place {
-            return Ok(None);
+        if !matches!(inheritance, Inheritance::Nothing) {
+            // A version needs these flags too, because a device that does not know versions shows it as a photo.
+            record.hidden |= photo.hidden;
+            record.archived |= photo.archived;
         }
-        record.hidden |= photo.hidden;
-        record.archived |= photo.archived;
-        let values = record.metadata.contents.as_ref().map(|all| &all.values);
-        let values = source
-            .and_then(|file| file.values.as_ref())
-            .filter(|_| values.is_some())
-            .or(values);
-        let is_supported = earlier.relation == Relation::Version && source.is_some()
-            || feature_level::level(&self.ingest)? >= FeatureLevel::EDITED_VERSIONS;
-        let is_version =
-            earlier.is_same_shot() && earlier.may_join && is_supported && !photo.purged;
-        let Some(values) = values.filter(|_| is_version).cloned() else {
-            // The first folder of a duplicate is that of another file.
-            if was_in_place && !photo.other_folders.contains(&record.folder) {
-                record.folder.clone_from(&photo.folder);
+        match inheritance {
+            Inheritance::Nothing => Ok(None),
+            Inheritance::State {
+                takes_folder,
+                goes_to_trash,
+            } => {
+                if takes_folder {
+                    record.folder.clone_from(&photo.folder);
+                }
+                Ok(goes_to_trash.then(|| LibraryEdit::Change {
+                    photos: vec![record.id],
+                    change: PhotoChange {
+                        trash: Some(true),
+                        ..PhotoChange::default()
+                    },
+                }))
             }
-            let is_unwanted = earlier.is_same_shot()
-                && photo.trashed
-                && !(photo.purged && self.rights.restores_purged);
-            return Ok(is_unwanted.then(|| LibraryEdit::Change {
-                photos: vec![record.id],
-                change: PhotoChange {
-                    trash: Some(true),
-                    ..PhotoChange::default()
-                },
-            }));
-        };
+            Inheritance::Version(values) => {
+                self.make_version(record, earlier, *values, source)?;
+                Ok(None)
+            }
+        }
+    }
+
+    /// Turns the `record` of a new file with these `values` into a version of the `earlier` photo.
+    fn make_version(
+        &mut self,
+        record: &mut PhotoAdded,
+        earlier: &Earlier,
+        values: FileValues,
+        source: Option<&SourceFile>,
+    ) -> Result<()> {
+        let photo = &earlier.photo;
         let sidecar = record.sidecar.clone();
         let mut change = self.change(earlier, record.id, version::checked(values), sidecar);
         if let Some(source) = source {
             self.report(earlier, &change, source)?;
-            // Its folder and name follow as for any file in place that has moved.
-            self.note_moved(&photo.id, record.id, &source.path);
+            // The record gets the photo's name and folder below. The move then changes them, as for any file in place.
+            self.paths
+                .queue_move(&self.ingest, &photo.id, record.id, &source.path);
         } else if change.after.position.is_none() {
-            // Phones remove the place from a file when an app may not know it.
+            // Phones strip the position from a file for an app that may not know it. The photo must not lose it.
             change.before.position = None;
         }
         change.keep_unchanged(&mut record.metadata, &photo.metadata);
         record.name.clone_from(&photo.name);
         record.folder.clone_from(&photo.folder);
         record.change = Some(Box::new(change));
-        Ok(None)
+        Ok(())
     }
 
     /// Follows a known file that has come back to a path, or whose sidecar has changed. Takes out of `described` what
@@ -187,7 +254,7 @@ impl Admission {
         folder: &str,
         described: &mut Described,
     ) -> Result<()> {
-        let (key, last) = self.note_source(id, &mut source)?;
+        let (key, last) = self.paths.queue_source(&self.ingest, id, &mut source)?;
         // Kinfolio's own sidecars say nothing that the ledger does not know.
         let is_own = described.sidecar.as_deref().is_some_and(packed::is_own);
         let values = source
@@ -226,8 +293,11 @@ impl Admission {
                 albums: std::mem::take(&mut described.albums),
                 ..Described::default()
             };
-            let change = change_of(&self.ingest, self.allowed(albums)?);
-            self.followed.note(id, String::new(), change, &[]);
+            let change = change_of(
+                &self.ingest,
+                self.policy.restrict_albums(&self.ingest, albums)?,
+            );
+            self.details.followed.note(id, String::new(), change, &[]);
         }
         Ok(())
     }
@@ -246,19 +316,8 @@ impl Admission {
         if !is_gone.await? {
             return Ok(None);
         }
-        self.note_moved(&latest, id, path);
+        self.paths.queue_move(&self.ingest, &latest, id, path);
         Ok(Some(latest))
-    }
-
-    /// Notes that the file `id` at `path` has moved there, if a file in place of its `earlier` version is gone.
-    fn note_moved(&mut self, earlier: &FileHash, id: FileHash, path: &Path) {
-        let files = self.ingest.stores().in_place.files_of(earlier);
-        if files.iter().any(|file| file.path == path) {
-            return;
-        }
-        let gone = files.into_iter().find(|file| !file.path.exists());
-        self.moved
-            .extend(gone.map(|file| Move::new(id, file.path, Some(path.to_owned()))));
     }
 
     fn write_change(

@@ -12,14 +12,13 @@ use kinfolio_core::error::Result;
 use kinfolio_core::replacement::Relation;
 use kinfolio_core::stores::in_place::key_of;
 use kinfolio_ingest_pipeline::{Duplicates, KnownFile, Prepared, Presence, Refusal};
-use kinfolio_stores::FileInPlace;
 use parking_lot::Mutex;
 
 use super::{Admission, Verdict};
 use crate::Ingest;
 use crate::delivered::is_import_undone;
 use crate::filling_gaps::change_of;
-use crate::origin::{Origin, Rights};
+use crate::origin::Rights;
 use crate::versions::{self, Earlier, NewFile};
 use crate::{damaged_files, same_picture};
 
@@ -228,12 +227,12 @@ impl Admission {
     pub(super) fn finder(&self) -> Finder {
         Finder {
             ingest: self.ingest.clone(),
-            rights: self.rights,
+            rights: self.policy.rights,
             reserved: Mutex::default(),
             refused: Mutex::default(),
             purged_early: OnceLock::new(),
-            is_automatic: self.origin == Origin::WatchedFolder,
-            follows_files: self.origin.sees_hidden(),
+            is_automatic: self.policy.is_automatic(),
+            follows_files: self.policy.origin.sees_hidden(),
         }
     }
 
@@ -254,7 +253,7 @@ impl Admission {
             ingest.stores().claims.wait(id).await;
         }
         let claim = Claim { ingest, id };
-        let rights = self.rights;
+        let rights = self.policy.rights;
         let presence = ingest
             .read(move |view| in_catalogue(view, &id, rights))
             .await?;
@@ -274,17 +273,19 @@ impl Admission {
         } = file;
         let folder = in_place
             .as_ref()
-            .and_then(|file| self.folder_in_place(file))
+            .and_then(|file| self.policy.folder_in_place(&self.ingest, file))
             .unwrap_or(folder);
-        if let Some(source) = source.filter(|_| self.origin.sees_hidden()) {
+        if let Some(source) = source.filter(|_| self.policy.origin.sees_hidden()) {
             self.follow_known(id, source, &folder, &mut described)
                 .await?;
         }
-        self.leave_in_place(id, in_place);
-        let origin = self.origin.clone();
+        if let Some(file) = in_place {
+            self.paths.queue_duplicate_in_place(&self.ingest, id, file);
+        }
+        let origin = self.policy.origin.clone();
         let here = self.ingest.device();
-        let import = self.import;
-        let rights = self.rights;
+        let import = self.policy.import;
+        let rights = self.policy.rights;
         let look = self.ingest.read(move |view| {
             let copies = view.copy_locations(&[id], here)?;
             let photo = view.photo(&id)?;
@@ -308,15 +309,19 @@ impl Admission {
         });
         let duplicate = look.await?;
         if duplicate.may_change {
-            self.folders.note(id, folder);
-            let described = self.allowed(described)?;
-            self.arrangements.note(id, false, &described.album_places);
+            self.details.folders.note(id, folder);
+            let described = self.policy.restrict_albums(&self.ingest, described)?;
+            self.details
+                .arrangements
+                .note(id, false, &described.album_places);
             self.note_undefined(&described);
-            self.merger
-                .note(id, path, change_of(&self.ingest, described), &self.albums);
+            let change = change_of(&self.ingest, described);
+            self.details
+                .merger
+                .note(id, path, change, &self.policy.albums);
         }
         if duplicate.is_further_source {
-            self.delivered.push(id);
+            self.details.delivered.push(id);
         }
         let was_in_place = self.ingest.stores().in_place.contains(&id);
         if (duplicate.returned || repaired || was_in_place)
@@ -326,16 +331,6 @@ impl Admission {
             self.ingest.copies().suspects.here(id);
         }
         Ok(Verdict::Duplicate(duplicate))
-    }
-
-    /// Lists the file of a known photo. It is its original here, unless this device has one.
-    fn leave_in_place(&mut self, id: FileHash, file: Option<FileInPlace>) {
-        match file {
-            Some(file) if self.ingest.stores().originals.can_read(&id) => {
-                self.duplicates_in_place.push((id, file));
-            }
-            file => self.in_place.extend(file.map(|file| (id, file))),
-        }
     }
 }
 

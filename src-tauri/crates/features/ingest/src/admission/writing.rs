@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use kinfolio_catalog::{FeatureLevel, LibraryEdit};
+use kinfolio_catalog::{FeatureLevel, FileHash};
 use kinfolio_core::error::Result;
 use kinfolio_core::gate::{Cause, Kind};
 use kinfolio_core::writing::feature_level;
@@ -11,7 +11,9 @@ use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send_for};
 use tokio::time::Instant;
 
 use super::Admission;
+use crate::arrangements::Arrangements;
 use crate::filling_gaps::{MetadataMerger, together};
+use crate::folders::Folders;
 use crate::messages;
 use crate::shared_labels::missing_labels;
 
@@ -21,6 +23,27 @@ const IN_PLACE_MAX: usize = 256;
 /// Most paths that wait to be noted. An import that is resumed notes them again.
 const SOURCES_MAX: usize = 4096;
 
+/// What the admitted files add to photos that have a record, or will have one once the batch is written.
+#[derive(Default)]
+pub(super) struct UnwrittenDetails {
+    /// The details that duplicates bring, and those that do not fit into the record of a new file.
+    pub(super) merger: MetadataMerger,
+    /// The albums that other programs have written into known files. No person has asked for those, so they are always
+    /// sent with [`Cause::Unattended`].
+    pub(super) followed: MetadataMerger,
+    pub(super) arrangements: Arrangements,
+    pub(super) folders: Folders,
+    /// The existing photos that this source has delivered too. See [`crate::delivered`].
+    pub(super) delivered: Vec<FileHash>,
+}
+
+impl UnwrittenDetails {
+    /// Whether so many photos wait that their details are written before the import ends.
+    fn is_due(&self) -> bool {
+        self.merger.is_due() || self.followed.is_due() || self.delivered.len() >= PHOTOS_PER_PAYLOAD
+    }
+}
+
 impl Admission {
     /// When [`Admission::write_due`] must be called at the latest.
     pub(crate) fn deadline(&self) -> Option<Instant> {
@@ -29,17 +52,14 @@ impl Admission {
 
     /// Writes the edits that have waited long enough. `is_idle` says that no further file is ready.
     pub(crate) async fn write_due(&mut self, is_idle: bool) -> Result<()> {
-        let paths = self.in_place.len() + self.duplicates_in_place.len();
-        if self.batch.is_due(Instant::now(), is_idle) || paths >= IN_PLACE_MAX {
+        if self.batch.is_due(Instant::now(), is_idle) || self.paths.in_place_count() >= IN_PLACE_MAX
+        {
             self.write_records().await?;
         }
-        if self.merger.is_due()
-            || self.followed.is_due()
-            || self.delivered.len() >= PHOTOS_PER_PAYLOAD
-        {
+        if self.details.is_due() {
             self.write_merged().await?;
         }
-        if self.sources.len() >= SOURCES_MAX {
+        if self.paths.source_count() >= SOURCES_MAX {
             self.write_sources().await?;
         }
         Ok(())
@@ -60,11 +80,11 @@ impl Admission {
             .read(move |view| missing_labels(view, &added))
             .await?
         {
-            self.merger.note(id, String::new(), change, &[]);
+            self.details.merger.note(id, String::new(), change, &[]);
         }
         self.write_merged().await?;
         // A duplicate can be reported before the first copy has its record, so these come last.
-        let folders = std::mem::take(&mut self.folders);
+        let folders = std::mem::take(&mut self.details.folders);
         let edits = self.ingest.read(move |view| folders.edits(view)).await?;
         if !edits.is_empty()
             && feature_level::need(&self.ingest, FeatureLevel::FOLDERS)
@@ -75,7 +95,7 @@ impl Admission {
                 self.send(edits).await?;
             }
         }
-        std::mem::take(&mut self.arrangements)
+        std::mem::take(&mut self.details.arrangements)
             .write(&self.ingest)
             .await?;
         if let Some(note) = note {
@@ -88,7 +108,7 @@ impl Admission {
     pub(super) async fn write_records(&mut self) -> Result<()> {
         // They stay in the batch meanwhile, so that their claims are released if the caller leaves.
         let mut edits = self.batch.payloads().to_vec();
-        edits.extend(self.write_paths().await?);
+        edits.extend(self.paths.save_in_place(&self.ingest).await?);
         if edits.is_empty() {
             return Ok(());
         }
@@ -98,44 +118,13 @@ impl Admission {
         sent.map(|()| self.written.added.extend(ids))
     }
 
-    /// Saves where the files in place are, and returns the edits about them. These must be in one batch with the
-    /// records, because the device that adds a photo counts as having a copy.
-    async fn write_paths(&mut self) -> Result<Vec<Bytes>> {
-        if !self.duplicates_in_place.is_empty() {
-            let files = std::mem::take(&mut self.duplicates_in_place);
-            let here = self.ingest.clone();
-            let note = move || here.stores().in_place.add(files);
-            self.ingest.tasks().blocking(note).await?;
-        }
-        if self.in_place.is_empty() {
-            return Ok(Vec::new());
-        }
-        let here = self.ingest.clone();
-        let files = std::mem::take(&mut self.in_place);
-        let moved = std::mem::take(&mut self.moved);
-        let ids = Vec::from_iter(files.iter().map(|(id, _)| *id));
-        let note = move || {
-            here.stores().in_place.add(files)?;
-            here.stores().in_place.add_moves(moved)
-        };
-        self.ingest.tasks().blocking(note).await?;
-        Ok(LibraryEdit::left_in_place(&ids).into())
-    }
-
     /// Notes what is at the paths of the files. That follows their edits, so that no change is taken for recorded.
     async fn write_sources(&mut self) -> Result<()> {
-        if self.sources.is_empty() && self.sidecars.is_empty() {
+        if !self.paths.has_sources() {
             return Ok(());
         }
         self.write_records().await?;
-        let here = self.ingest.clone();
-        let sources = std::mem::take(&mut self.sources);
-        let sidecars = std::mem::take(&mut self.sidecars);
-        let note = move || {
-            here.state.sidecars.note(here.layout(), sidecars)?;
-            here.state.sources.note(here.layout(), &sources)
-        };
-        self.ingest.tasks().blocking(note).await
+        self.paths.save_sources(&self.ingest).await
     }
 
     /// Writes what files say about existing photos, including photos that were added just now.
@@ -143,21 +132,24 @@ impl Admission {
         self.write_records().await?;
         crate::delivered::record(
             &self.ingest,
-            self.origin.sender().or(self.origin.uploader()),
-            std::mem::take(&mut self.delivered),
+            self.policy
+                .origin
+                .sender()
+                .or(self.policy.origin.uploader()),
+            std::mem::take(&mut self.details.delivered),
         )
         .await?;
-        let followed = std::mem::take(&mut self.followed);
-        self.write_details(followed, &Cause::Unattended(self.albums.clone()))
+        let followed = std::mem::take(&mut self.details.followed);
+        self.write_details(followed, &Cause::Unattended(self.policy.albums.clone()))
             .await?;
-        let merger = std::mem::take(&mut self.merger);
-        self.write_details(merger, &self.cause()).await
+        let merger = std::mem::take(&mut self.details.merger);
+        self.write_details(merger, &self.policy.gate_cause()).await
     }
 
     async fn write_details(&mut self, mut merger: MetadataMerger, cause: &Cause) -> Result<()> {
         while !merger.is_empty() {
             let waiting = merger.take();
-            let context = self.context();
+            let context = self.policy.import_context();
             let merged = self
                 .ingest
                 .read(move |view| waiting.edits(view, context))
@@ -172,7 +164,7 @@ impl Admission {
     }
 
     async fn send(&mut self, edits: Vec<Bytes>) -> Result<()> {
-        self.send_for(&self.cause(), edits).await
+        self.send_for(&self.policy.gate_cause(), edits).await
     }
 
     /// The receipt names each photo of which the gate has held a change.

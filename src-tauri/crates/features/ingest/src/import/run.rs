@@ -52,8 +52,9 @@ pub(super) async fn run(
 ) {
     let begun = Instant::now();
     let mut admission = Admission::new(&ingest, plan.id, &plan.origin);
-    (admission.tags, admission.albums) = (plan.tags.clone(), plan.albums.clone());
-    admission.holds = plan.holds;
+    admission.policy.tags.clone_from(&plan.tags);
+    admission.policy.albums.clone_from(&plan.albums);
+    admission.policy.holds = plan.holds;
     let mut import = Import {
         ingest: &ingest,
         plan: &plan,
