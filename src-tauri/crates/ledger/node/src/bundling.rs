@@ -1,4 +1,9 @@
-//! Divides pending batches into bundles.
+//! Divides the stored pending batches into bundles, the files in which pending edits travel through the backup or
+//! directly to another device. `Node::bundles` calls this.
+//!
+//! A bundle has consecutive batches of one incarnation of one device. This module only plans the bundles, from the
+//! summaries in memory. The caller reads them from the disk one at a time, so that months of pending edits need not fit
+//! into memory.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,9 +21,11 @@ const BYTES_MAX: usize = 2 << 20;
 /// A bundle whose batches have not been read yet.
 #[derive(Clone, Debug)]
 pub struct BundlePlan {
-    /// Its edits.
+    /// The edits in the bundle.
     pub range: EditRange,
+    /// The author's public key.
     key: VerifyingKey,
+    /// The author's last pending edit before the first batch. The receiver needs that edit first.
     follows: Option<EditId>,
     batches: Vec<Arc<StoredBatch>>,
     bytes: usize,
@@ -44,18 +51,20 @@ impl BundlePlan {
 }
 
 impl Waiting {
-    /// Bundles of the members' batches that `is_wanted` accepts.
+    /// Plans bundles for the batches that `is_wanted` accepts. Adopted copies, and batches whose author is not in
+    /// `members`, are left out.
     pub fn bundles(
         &self,
         members: &Configuration,
         is_wanted: impl Fn(&EditRange) -> bool,
     ) -> Vec<BundlePlan> {
         let mut plans = Vec::<BundlePlan>::new();
-        let mut last = BTreeMap::new();
+        let mut last_edits = BTreeMap::new();
         for batch in &self.batches {
             let range = batch.summary.range;
             let bytes = batch.summary.bytes;
-            let follows = last.insert(range.author.device, range.last());
+            // A batch that is left out below still counts as the predecessor of its device's next batch.
+            let follows = last_edits.insert(range.author.device, range.last());
             let Some(author) = members
                 .member(range.author.device)
                 .filter(|_| !batch.summary.is_copy && is_wanted(&range))
@@ -63,6 +72,8 @@ impl Waiting {
                 continue;
             };
             match plans.last_mut() {
+                // The batch extends the last bundle if it directly follows that bundle's edits, and the limits allow
+                // it.
                 Some(plan)
                     if (plan.range.author, plan.range.end) == (range.author, range.start)
                         && plan.bytes + bytes <= BYTES_MAX

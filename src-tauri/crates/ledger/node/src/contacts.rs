@@ -1,9 +1,10 @@
-//! Addresses of the other devices: from this device's settings, from the devices themselves, and
-//! from third devices. They are stored in a file, so that a device finds the others again after it
-//! was offline.
+//! The address book of `Network`: where each other device can be dialled.
 //!
-//! This module does not know who is a member. Addresses of strangers are stored, but not used until
-//! the stranger joins.
+//! Addresses come from a person, from this device's settings, from the device itself, from third devices and from
+//! discovery. Those that were learned over the network are saved in a file, so that a PC finds the other PCs again
+//! after a restart.
+//!
+//! This module does not know who is a member. Addresses of strangers are stored, but not used until the stranger joins.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -25,80 +26,87 @@ const FILE: &str = "household.addresses";
 #[derive(Debug)]
 pub(crate) struct Contacts {
     path: PathBuf,
-    /// Those that a person has entered in the app. They come before all others.
+    /// The addresses that a person has entered in the app. They are tried before all others.
     pub(crate) entered: BTreeMap<DeviceId, Address>,
-    /// From the settings, and never changed.
-    given: BTreeMap<DeviceId, Vec<Address>>,
-    heard: BTreeMap<DeviceId, Vec<Address>>,
+    /// The addresses from the settings. They never change while the node runs.
+    configured: BTreeMap<DeviceId, Vec<Address>>,
+    /// The addresses that devices have reported or discovery has found. Only these are saved in `FILE`.
+    learned: BTreeMap<DeviceId, Vec<Address>>,
 }
 
 impl Contacts {
     /// Reads what was known when the node last ran. Unreadable lines are ignored.
-    pub(crate) fn read(root: &Path, given: Vec<(DeviceId, Vec<SocketAddr>)>) -> Self {
+    pub(crate) fn read(root: &Path, configured: Vec<(DeviceId, Vec<SocketAddr>)>) -> Self {
         let path = root.join(IDENTITY_FOLDER).join(FILE);
         let text = std::fs::read_to_string(&path).unwrap_or_default();
-        let line = |line: &str| {
+        let parse_line = |line: &str| {
             let (device, addresses) = line.split_once(' ')?;
             let addresses = addresses.split(' ').filter_map(|text| text.parse().ok());
             Some((device.parse().ok()?, addresses.collect()))
         };
-        let given = given
+        let configured = configured
             .into_iter()
             .map(|(device, addresses)| (device, addresses.into_iter().map(Address::Ip).collect()));
         Self {
             path,
             entered: BTreeMap::new(),
-            given: given.collect(),
-            heard: text.lines().filter_map(line).take(MEMBERS_MAX).collect(),
+            configured: configured.collect(),
+            learned: text
+                .lines()
+                .filter_map(parse_line)
+                .take(MEMBERS_MAX)
+                .collect(),
         }
     }
 
     /// The addresses of `device`, most promising first.
     pub(crate) fn addresses(&self, device: DeviceId) -> Vec<Address> {
-        let given = self.given.get(&device).into_iter().flatten();
-        let heard = self.heard.get(&device).into_iter().flatten();
-        united(
+        let configured = self.configured.get(&device).into_iter().flatten();
+        let learned = self.learned.get(&device).into_iter().flatten();
+        unique_addresses(
             self.entered
                 .get(&device)
                 .into_iter()
-                .chain(given)
-                .chain(heard),
+                .chain(configured)
+                .chain(learned),
         )
     }
 
-    /// Adds the addresses that `from` reported. A device is the authority on its own addresses; its
-    /// information about others may be newer or older than ours. Returns whether anything changed.
-    pub(crate) fn hear(&mut self, from: DeviceId, contacts: Vec<Contact>) -> bool {
-        let before = self.heard.clone();
+    /// Adds the addresses that device `from` has reported. Returns whether anything changed.
+    ///
+    /// A device knows its own addresses best, so those replace the learned ones. What it reports about a third device
+    /// may be out of date, so those addresses are added after the known ones.
+    pub(crate) fn add_reported(&mut self, from: DeviceId, contacts: Vec<Contact>) -> bool {
+        let before = self.learned.clone();
         for Contact { device, addresses } in contacts {
-            let known = self.heard.get(&device).into_iter().flatten();
+            let known = self.learned.get(&device).into_iter().flatten();
             let addresses = if device == from {
-                united(&addresses)
+                unique_addresses(&addresses)
             } else {
-                united(known.chain(&addresses))
+                unique_addresses(known.chain(&addresses))
             };
-            if self.heard.contains_key(&device) || self.heard.len() < MEMBERS_MAX {
-                self.heard.insert(device, addresses);
+            if self.learned.contains_key(&device) || self.learned.len() < MEMBERS_MAX {
+                self.learned.insert(device, addresses);
             }
         }
-        self.heard != before
+        self.learned != before
     }
 
-    /// Adds an address that was found on the network. It is recent but not authenticated, so the
-    /// known addresses are kept. Returns whether anything changed.
-    pub(crate) fn find(&mut self, found: &Contact) -> bool {
+    /// Adds an address that was found on the network. It is recent but not authenticated, so the known addresses are
+    /// kept. Returns whether anything changed.
+    pub(crate) fn add_discovered(&mut self, found: &Contact) -> bool {
         let Contact { device, addresses } = found;
         let before = self.addresses(*device);
         if addresses.iter().all(|address| before.contains(address)) {
             return false;
         }
-        let known = self.heard.get(device).into_iter().flatten();
-        let addresses = united(addresses.iter().chain(known));
-        self.heard.insert(*device, addresses);
+        let known = self.learned.get(device).into_iter().flatten();
+        let addresses = unique_addresses(addresses.iter().chain(known));
+        self.learned.insert(*device, addresses);
         true
     }
 
-    /// Known addresses of `members`.
+    /// The contacts of those `members` for which any address is known.
     pub(crate) fn of(&self, members: impl Iterator<Item = DeviceId>) -> Vec<Contact> {
         let contacts = members.map(|device| Contact {
             device,
@@ -109,10 +117,10 @@ impl Contacts {
             .collect()
     }
 
-    /// Saves the addresses that devices reported.
-    pub(crate) fn keep(&self) -> Result<(), NodeError> {
+    /// Saves the learned addresses in `FILE`.
+    pub(crate) fn save(&self) -> Result<(), NodeError> {
         let mut text = String::new();
-        for (device, addresses) in &self.heard {
+        for (device, addresses) in &self.learned {
             // Writing to a String cannot fail.
             let _ = write!(text, "{device}");
             for address in addresses {
@@ -125,51 +133,52 @@ impl Contacts {
     }
 }
 
-/// Removes duplicates and keeps at most the maximum number of addresses.
-fn united<'a>(addresses: impl IntoIterator<Item = &'a Address>) -> Vec<Address> {
-    let mut united = Vec::new();
+/// The first `ADDRESSES_MAX` different addresses, in their order.
+fn unique_addresses<'a>(addresses: impl IntoIterator<Item = &'a Address>) -> Vec<Address> {
+    let mut unique = Vec::new();
     for address in addresses {
-        if united.len() < ADDRESSES_MAX && !united.contains(address) {
-            united.push(address.clone());
+        if unique.len() < ADDRESSES_MAX && !unique.contains(address) {
+            unique.push(address.clone());
         }
     }
-    united
+    unique
 }
 
-/// Every address at which a socket bound to `local` can be reached, the `advertised` ones first. If
-/// it is bound to all interfaces, all addresses of the machine follow, loopback last.
+/// Every address at which a socket bound to `local` can be reached, the `advertised` ones first. If it is bound to all
+/// interfaces, all addresses of the machine follow, loopback last.
 pub(crate) fn reachable_at(local: SocketAddr, advertised: &[Address]) -> Vec<Address> {
     if !local.ip().is_unspecified() {
-        return united(advertised.iter().chain([&local.into()]));
+        return unique_addresses(advertised.iter().chain([&local.into()]));
     }
     let interfaces = if_addrs::get_if_addrs().unwrap_or_default();
     let ips = interfaces.iter().map(if_addrs::Interface::ip);
-    let fits = |ip: &IpAddr| match ip {
+    let is_usable = |ip: &IpAddr| match ip {
         IpAddr::V4(_) => true,
         // A link-local address needs its zone, which only this machine knows.
         IpAddr::V6(v6) => local.is_ipv6() && !v6.is_unicast_link_local(),
     };
-    let mut ips: Vec<_> = ips.filter(fits).collect();
+    let mut ips: Vec<_> = ips.filter(is_usable).collect();
     ips.sort_by_key(|ip| (ip.is_loopback(), ip.is_ipv6()));
     let addresses: Vec<_> = ips
         .into_iter()
         .map(|ip| SocketAddr::new(ip, local.port()).into())
         .collect();
-    united(advertised.iter().chain(&addresses))
+    unique_addresses(advertised.iter().chain(&addresses))
 }
 
-/// Those of a device's own addresses that another machine can use now.
+/// Removes those of this device's own addresses that another machine cannot use now: loopback addresses, and those of
+/// interfaces that are down.
 pub(crate) fn usable_by_others(mut addresses: Vec<Address>) -> Vec<Address> {
     let interfaces = if_addrs::get_if_addrs().unwrap_or_default();
     let is_down = |ip| {
         interfaces
             .iter()
-            .any(|one| one.ip() == ip && !one.is_oper_up())
+            .any(|interface| interface.ip() == ip && !interface.is_oper_up())
     };
     addresses.retain(|address| {
         address
             .socket()
-            .is_none_or(|at| !at.ip().is_loopback() && !is_down(at.ip()))
+            .is_none_or(|socket| !socket.ip().is_loopback() && !is_down(socket.ip()))
     });
     addresses
 }
@@ -191,21 +200,21 @@ mod tests {
         std::fs::create_dir(folder.path().join(IDENTITY_FOLDER)).unwrap();
         let one = DeviceId([1; 16]);
         let two = DeviceId([2; 16]);
-        let given = vec![(two, vec!["10.0.0.2:1".parse().unwrap()])];
-        let mut contacts = Contacts::read(folder.path(), given.clone());
-        assert!(contacts.hear(
+        let configured = vec![(two, vec!["10.0.0.2:1".parse().unwrap()])];
+        let mut contacts = Contacts::read(folder.path(), configured.clone());
+        assert!(contacts.add_reported(
             one,
             vec![contact(1, &["10.0.0.1:1"]), contact(2, &["10.0.0.2:2"])]
         ));
-        assert!(contacts.hear(two, vec![contact(1, &["10.0.0.1:9"])]));
-        assert!(!contacts.hear(two, vec![contact(1, &["10.0.0.1:9"])]));
+        assert!(contacts.add_reported(two, vec![contact(1, &["10.0.0.1:9"])]));
+        assert!(!contacts.add_reported(two, vec![contact(1, &["10.0.0.1:9"])]));
         assert_eq!(
             contacts.addresses(one),
             contact(1, &["10.0.0.1:1", "10.0.0.1:9"]).addresses
         );
-        assert!(contacts.hear(one, vec![contact(1, &["10.0.0.7:7"])]));
-        contacts.keep().unwrap();
-        let again = Contacts::read(folder.path(), given);
+        assert!(contacts.add_reported(one, vec![contact(1, &["10.0.0.7:7"])]));
+        contacts.save().unwrap();
+        let again = Contacts::read(folder.path(), configured);
         for contacts in [contacts, again] {
             assert_eq!(
                 contacts.of([one, two].into_iter()),

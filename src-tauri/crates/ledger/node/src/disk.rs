@@ -1,4 +1,5 @@
-//! Syncs the log on another thread, so that the event loop is not blocked.
+//! Syncs the log to the disk on another thread, so that the event loop keeps handling messages in the meantime.
+//! `event_loop/syncing.rs` decides when a sync starts.
 
 use kinfolio_chain::store::StoreError;
 use kinfolio_chain::store::disk::Sync;
@@ -11,8 +12,9 @@ pub(crate) struct Disk {
 }
 
 impl Disk {
-    /// Starts a sync. The one before must have ended.
+    /// Starts a sync. [`Disk::synced`] must have returned the result of the previous one.
     pub(crate) fn sync(&mut self, sync: Sync) {
+        debug_assert!(self.running.is_none(), "only one sync runs at a time");
         self.running = Some(spawn_blocking(move || sync.run()));
     }
 

@@ -1,12 +1,20 @@
-//! The ledger on this device during one incarnation, as a state machine: events in, actions out. It
-//! holds the log, the chain, the replica that runs the consensus, and the edits that wait.
+//! The ledger of this device during one incarnation, as a state machine: events go in, and actions come out. The engine
+//! holds the log, the state of the chain, the replica that runs the consensus, and the edits that wait for a block.
+//! Each submodule adds the methods for one topic to [`Engine`].
 //!
-//! It uses no threads, channels, sockets or clocks. In the product `event_loop` runs it; the
-//! simulator runs the same code on simulated disks and networks. Everything is durable before it is
-//! sent (invariant D): what the replica wants persisted is appended at once. The runner syncs it
-//! and reports back, and only then does the replica release the messages that were waiting for it.
+//! The engine uses no threads, channels, sockets or clocks. Its *runner* has those: `event_loop` in the product, or the
+//! simulator, which runs the same code on simulated disks and networks. The runner works in *turns*:
+//!
+//! 1. It passes each event that has arrived to [`Engine::take`].
+//! 2. It calls [`Engine::finish`], and carries out the returned actions.
+//! 3. If [`Engine::wants_sync`], it syncs the log, and reports that in a later turn with [`Event::Synced`].
+//! 4. It waits for the next event, or until [`Engine::wake_at`].
+//!
+//! A vote is durable before it is sent (invariant D). The engine appends the vote to the log at once, but the replica
+//! holds its message back until the sync is reported. Otherwise a PC could accept a block, lose that record in a power
+//! cut, and then help to decide a different block at the same height.
 
-mod bucket;
+mod backup_vote;
 mod build_block;
 mod candidacy;
 mod carry_out;
@@ -36,8 +44,8 @@ use kinfolio_transport::Ledger;
 
 use crate::error::NodeError;
 use crate::mempool::Mempool;
-use bucket::Bucket;
-pub use bucket::Question;
+use backup_vote::BackupVote;
+pub use backup_vote::Question;
 use build_block::OwnEdits;
 use carry_out::proposer;
 pub(crate) use carry_out::{ballot_in, ballot_out};
@@ -56,10 +64,10 @@ pub use silence::Heard;
 const QUORUM_WAIT: Micros = 1_000_000;
 
 /// How often edits that still wait are sent again, in case a message was lost.
-const REPEAT: Micros = 1_000_000;
+const REPEAT_EVERY: Micros = 1_000_000;
 
-/// How often the others are told the height of this chain while it grows.
-const TELL_TIP: Micros = 250_000;
+/// How often the height of this chain is sent to the peers while the chain grows.
+const SEND_TIP_EVERY: Micros = 250_000;
 
 /// Maximum payload bytes in one batch.
 pub(crate) const BATCH_BYTES_MAX: usize = 4 << 20;
@@ -71,48 +79,59 @@ pub(crate) const SUBMITTED_EDITS_MAX: usize = kinfolio_chain::batch::BATCH_EDITS
 #[derive(Debug)]
 pub struct Engine<S> {
     key: SigningKey,
+    /// This device and its incarnation.
     me: Owner,
+    /// The log on disk, with the pending log.
     store: S,
+    /// The consensus on the open height.
     replica: Replica<Ledger>,
+    /// The chain at its tip.
     state: ChainState,
+    /// The signed batches that are in no block yet.
     mempool: Mempool,
     peers: Peers,
     catch_up: CatchUp,
-    bucket: Bucket,
+    backup: BackupVote,
     durable: Durable,
-    standing: VotingStatus,
+    voting_status: VotingStatus,
     /// Which of this device's own votes are missing from the log.
     missing_votes: MissingVotes,
+    /// What the other voters have reported, from which this device learns when its missing votes no longer matter.
     witnesses: Witnesses,
     silence: silence::SilenceTracker,
-    /// Who may supply the rest of the chain while the log does not yet contain the blocks by which
-    /// they, or this device, joined: the device is new, or is being repaired.
+    /// The devices that this device talks to while its chain is too short to list them, or to list this device. That is
+    /// so while the device is new or being repaired. At all other times this is empty, and the members at the tip
+    /// count.
     trusted: Configuration,
-    /// Whether it asks for a vote as soon as it has caught up.
+    /// Whether this device asks for a vote as soon as it has caught up.
     candidate: bool,
-    /// The height of the state that users see here, if that state was received from elsewhere and
-    /// is above the tip.
-    seen: Height,
+    /// The height of the catalogue that users see here, if it came from a checkpoint and may be above the tip.
+    /// Otherwise 0.
+    shown_height: Height,
     /// Blocks that follow the first corruption in a damaged log.
     orphaned_blocks: OrphanedBlocks,
     counts: Counts,
     branches: epoch::Branches,
-    /// Devices that say that the household has removed this one.
+    /// The devices that have reported that the household has removed this device.
     removed_by: BTreeSet<DeviceId>,
-    /// Whether this incarnation is in the log. It must be before its first vote.
+    /// Whether this incarnation is recorded in the log. That must happen before its first vote.
     incarnation_written: bool,
-    /// Blocks of the open height that are in the log.
+    /// The blocks that this device has accepted at the open height. They are in the log already, so only the hash is
+    /// appended if one of them is decided.
     accepted_here: BTreeSet<BlockHash>,
-    /// A message about a block whose parent has not arrived yet.
-    early: Option<(DeviceId, Message<Ledger>)>,
+    /// An Accept for a block whose parent has not arrived yet, with its sender.
+    early_accept: Option<(DeviceId, Message<Ledger>)>,
+    /// When the replica wants its next `Input::Tick`.
     replica_wake_at: Option<Micros>,
     own: OwnEdits,
     outgoing: Outgoing,
+    /// The actions of the current turn, which `finish` returns.
     actions: Vec<Action>,
 }
 
 impl<S: Store> Engine<S> {
-    /// Continues from the log. `nonce` must be random and new for each incarnation.
+    /// Continues from the log in `store`, from which `recovered` was read. `nonce` must be random and new for each
+    /// incarnation. `trusted` has the last known members, in case the log is too short to list them.
     ///
     /// # Errors
     /// If the log has no chain, the key belongs to no member, or the log cannot be written.
@@ -148,6 +167,7 @@ impl<S: Store> Engine<S> {
         Self::open_as(clock, key, me, replica, store, recovered, trusted)
     }
 
+    /// Builds the engine around a replica that was created for the incarnation `me`.
     fn open_as(
         clock: Clock,
         key: SigningKey,
@@ -172,22 +192,22 @@ impl<S: Store> Engine<S> {
             state,
             mempool: Mempool::new(me.device),
             catch_up: CatchUp::default(),
-            bucket: Bucket::default(),
+            backup: BackupVote::default(),
             durable: Durable::new(tip),
-            standing: VotingStatus::Good,
+            voting_status: VotingStatus::Good,
             missing_votes: MissingVotes::Nothing,
             witnesses: Witnesses::new(),
             silence: silence::SilenceTracker::default(),
             trusted,
             candidate: false,
-            seen: 0,
+            shown_height: 0,
             orphaned_blocks: OrphanedBlocks::default(),
             counts: Counts::default(),
             branches: epoch::Branches::default(),
             removed_by: BTreeSet::new(),
             incarnation_written: false,
             accepted_here: BTreeSet::new(),
-            early: None,
+            early_accept: None,
             replica_wake_at: None,
             own: OwnEdits::default(),
             outgoing: Outgoing::from_tip(tip.0),
@@ -203,8 +223,8 @@ impl<S: Store> Engine<S> {
     /// Handles one event. The actions for all events of a turn are returned by [`Engine::finish`].
     ///
     /// # Errors
-    /// If the log fails, or an invariant of the protocol is violated. The engine must then be
-    /// dropped, as if the process had crashed here.
+    /// If the log fails, or an invariant of the protocol is violated. The engine must then be dropped, as if the
+    /// process had crashed here.
     pub fn take(&mut self, clock: Clock, event: Event) -> Result<(), NodeError> {
         match event {
             Event::Submit { ticket, payloads } => {
@@ -225,11 +245,13 @@ impl<S: Store> Engine<S> {
                 self.peers.up(device);
                 self.outgoing.remind_soon(clock.now);
                 self.outgoing.without_hello.insert(device);
+                // A hello names this incarnation, so it is sent only once the incarnation is durable.
                 self.start_incarnation()?;
                 self.send_hellos();
                 Ok(())
             }
             Event::StillUp(device) => {
+                // The peer's hello went to the earlier incarnation, so the peer is asked for another one.
                 self.outgoing.needs_hello_again.insert(device);
                 self.take(clock, Event::Up(device))
             }
@@ -238,19 +260,20 @@ impl<S: Store> Engine<S> {
                 self.outgoing.needs_hello_again.remove(&device);
                 self.peers.down(device);
                 self.branches.elsewhere.remove(&device);
-                self.silence.forget_contact(device);
+                self.silence.forget_report(device);
                 self.drive(clock, Input::Away(device))?;
-                self.consider_other_lines();
+                // The quorum may be lost now, which can be a reason to follow another branch.
+                self.consider_other_branches();
                 Ok(())
             }
             Event::Received { from, message } => self.receive(clock, from, message),
             Event::Misses { device, voters } => {
-                self.silence.note_contact(device, voters);
+                self.silence.note_report(device, voters);
                 Ok(())
             }
-            Event::BucketUp(bucket) => self.bucket_up(clock, bucket),
-            Event::BucketSaid(bucket, message) => self.on_bucket_message(clock, bucket, message),
-            Event::BucketDown(bucket, trouble) => self.bucket_down(clock, bucket, trouble),
+            Event::BucketUp(backup) => self.on_backup_up(clock, backup),
+            Event::BucketSaid(backup, message) => self.on_backup_message(clock, backup, message),
+            Event::BucketDown(backup, trouble) => self.on_backup_down(clock, backup, trouble),
             Event::Unreadable { from, detail } => {
                 self.on_unreadable(clock, from, detail);
                 Ok(())
@@ -265,6 +288,7 @@ impl<S: Store> Engine<S> {
             }
             Event::Synced(mark) => match self.durable.synced(mark) {
                 Some(lsn) => {
+                    // Hellos may have waited for this incarnation to become durable.
                     self.send_hellos();
                     self.drive(clock, Input::Synced(lsn))
                 }
@@ -280,23 +304,25 @@ impl<S: Store> Engine<S> {
         }
     }
 
-    /// Ends a turn: signs the edits of the turn together, and returns all messages and other
-    /// actions.
+    /// Ends a turn: signs the edits of the turn together, does the work whose timer is due, and returns the actions of
+    /// the whole turn.
     ///
     /// # Errors
     /// As [`Engine::take`].
     pub fn finish(&mut self, clock: Clock) -> Result<Vec<Action>, NodeError> {
         self.check_silence(clock);
-        self.rebase_pending(clock);
-        self.own.held_until = self.may_hold_fresh().filter(|until| *until > clock.now);
+        self.grow_chain_for_pending(clock);
+        self.own.held_until = self
+            .delay_signing_until()
+            .filter(|until| *until > clock.now);
         if self.own.held_until.is_none() {
-            self.sign_fresh(clock);
+            self.sign_queued(clock);
         }
         self.drive(clock, Input::WantToBid(self.has_edits_to_propose()))?;
-        self.check_quorum(clock);
+        self.track_quorum_loss(clock);
         self.repeat(clock)?;
-        self.poll_bucket(clock)?;
-        self.start_epoch_alone(clock)?;
+        self.poll_backup(clock)?;
+        self.start_epoch_if_due(clock)?;
         let oldest = self.mempool.oldest_own();
         self.own.overdue = oldest.is_some_and(|since| since + QUORUM_WAIT <= clock.now);
         self.gossip(clock.now)?;
@@ -307,17 +333,17 @@ impl<S: Store> Engine<S> {
     /// When the next turn with [`Event::Tick`] is due, unless another event comes first.
     pub fn wake_at(&self) -> Option<Micros> {
         let unanswered = self.mempool.oldest_unanswered();
-        let repeats = self.has_to_repeat().then_some(self.outgoing.repeat_at);
-        let tells = self.has_unsent_tip().then_some(self.outgoing.tell_at);
+        let repeat_at = self.has_to_repeat().then_some(self.outgoing.repeat_at);
+        let send_tip_at = self.has_unsent_tip().then_some(self.outgoing.send_tip_at);
         let wakes = [
-            tells,
-            self.recovers_at(),
+            send_tip_at,
+            self.survey_ends_at(),
             self.replica_wake_at,
-            self.bucket_wake_at(),
+            self.backup_wake_at(),
             self.silence_wake_at(),
             self.own.held_until,
             unanswered.map(|since| since + QUORUM_WAIT),
-            repeats,
+            repeat_at,
             self.catch_up.wake_at(),
             self.outgoing.remind_at(),
         ];
@@ -329,16 +355,15 @@ impl<S: Store> Engine<S> {
         self.durable.wants_sync()
     }
 
-    /// Returns a mark for everything appended so far. Report it with [`Event::Synced`] once it is
-    /// durable.
+    /// Returns a mark for everything appended so far. Report it with [`Event::Synced`] once it is durable.
     pub fn begin_sync(&mut self) -> Mark {
         self.durable.begin((self.state.height(), self.state.tip()))
     }
 
-    /// Users see the state at this height here, whether or not the chain reaches it yet. New edits
-    /// are based on it.
+    /// Sets the height of the catalogue that users see here. New edits are based on that height, even if the chain does
+    /// not reach it yet. This happens on a new device that shows a checkpoint while it downloads the chain.
     pub fn set_shown_height(&mut self, height: Height) {
-        self.seen = height;
+        self.shown_height = height;
     }
 
     /// The log, for the runner to sync.
@@ -358,12 +383,12 @@ impl<S: Store> Engine<S> {
 
     /// Whether this device may vote.
     pub fn standing(&self) -> &VotingStatus {
-        &self.standing
+        &self.voting_status
     }
 
     /// Whether the log lacks votes that this device gave.
     pub fn is_healing(&self) -> bool {
-        self.standing == VotingStatus::Healing
+        self.voting_status == VotingStatus::Healing
     }
 
     /// Counters since the process started.
@@ -381,14 +406,14 @@ impl<S: Store> Engine<S> {
         self.durable.tip().0
     }
 
-    /// Whether a majority of the voters is within reach and decides blocks. A dropped connection
-    /// shows first as edits that are not decided.
+    /// Whether a majority of the voters is within reach and decides blocks. A dropped connection shows first as edits
+    /// that are not decided.
     pub fn has_quorum(&self) -> bool {
         self.replica.has_quorum() && !self.own.overdue
     }
 
-    /// Whether the household can decide the next block. It cannot if that block needs the vote of a
-    /// device that is away.
+    /// Whether the household can decide the next block. Unlike [`Engine::has_quorum`], this is false if an accepted
+    /// block changes the voters, and no majority of the new voters is within reach.
     pub fn can_proceed(&self) -> bool {
         self.replica.can_decide() && !self.own.overdue
     }
@@ -398,13 +423,13 @@ impl<S: Store> Engine<S> {
         self.mempool.own_edits()
     }
 
-    /// Whether so many edits of this device are only in memory that streams of entries should pause. That ends within
-    /// a second, when they are decided or stored.
+    /// Whether so many edits of this device are only in memory that programs which stream entries should pause. That
+    /// ends within a second, when the edits are decided or stored as pending.
     pub fn is_full(&self) -> bool {
         self.mempool.is_full(self.me.device)
     }
 
-    /// Whether it asks for a vote as soon as it has caught up.
+    /// Whether this device asks for a vote as soon as it has caught up.
     pub fn wants_vote(&self) -> bool {
         self.candidate
     }
@@ -414,7 +439,7 @@ impl<S: Store> Engine<S> {
         &self.peers
     }
 
-    /// Seals the log for a clean exit.
+    /// Seals the log for a clean exit. If this incarnation has written nothing, the log stays unchanged.
     ///
     /// # Errors
     /// If the seal cannot be written. No acknowledged edit is lost by that.
@@ -430,18 +455,20 @@ impl<S: Store> Engine<S> {
         self.store
     }
 
+    /// Restores the pending edits and the votes that earlier incarnations left in the logs, and opens the next height.
     fn resume(&mut self, clock: Clock, recovered: Recovered) -> Result<(), NodeError> {
-        // First, because pending edits can make this incarnation write, and its first record notes the missing votes.
+        // This comes first, because pending edits can make this incarnation write, and its first record notes the
+        // missing votes.
         self.load_missing_votes(recovered.missing_votes);
         self.resume_pending(clock)?;
         let promised = recovered.promised.map(ballot_in);
         let accepted = recovered
             .accepted
             .map(|(ballot, block)| (ballot_in(ballot), block));
-        let held = accepted.iter().map(|(_, block)| block.hash());
-        self.accepted_here = held.collect();
+        let accepted_hashes = accepted.iter().map(|(_, block)| block.hash());
+        self.accepted_here = accepted_hashes.collect();
         if let Some((_, block)) = &accepted {
-            self.notice_bucket(block);
+            self.note_joining_backup(block);
         }
         let next = self.begin_next()?;
         let begin = Begin {
@@ -453,7 +480,7 @@ impl<S: Store> Engine<S> {
     }
 }
 
-/// This device in an incarnation above all that its logs know.
+/// This device in a new incarnation, whose counter is higher than all of its counters in the log and the pending log.
 fn next_owner(key: &SigningKey, nonce: u64, store: &impl Store, recovered: &Recovered) -> Owner {
     let device = device_id(&key.verifying_key());
     let mut incarnation = recovered.next_incarnation(device, nonce);

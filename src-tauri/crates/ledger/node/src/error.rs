@@ -1,4 +1,8 @@
-//! Errors of a node.
+//! The two error types of this crate. [`NodeError`] is for creating, opening and reading a ledger, and [`SubmitError`]
+//! for requests to a running node.
+//!
+//! The engine also ends with a `NodeError` when it needs its runner to act. After `WentBack`, `BehindItself`, `GoBack`
+//! and `Forked`, the event loop rebuilds or reopens the ledger (`event_loop/recovery.rs`).
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -10,7 +14,7 @@ use kinfolio_transport::{FetchError, IdentityError, JoinError};
 
 use crate::node::PermissionError;
 
-/// Why a node could not be created or opened, or a block could not be read.
+/// Why a node could not be created or opened, why its engine stopped, or why a block could not be read.
 #[derive(Debug, thiserror::Error)]
 pub enum NodeError {
     /// There is no ledger.
@@ -120,10 +124,10 @@ pub enum NodeError {
     /// The device's key cannot be used to authenticate to other devices.
     #[error(transparent)]
     Proof(#[from] IdentityError),
-    /// The log.
+    /// The log cannot be read or written.
     #[error(transparent)]
     Store(#[from] StoreError),
-    /// The file system.
+    /// An operation on another file or folder failed.
     #[error("{doing} {path}: {source}", path = path.display())]
     Io {
         /// What was tried, as "could not …".
@@ -133,7 +137,7 @@ pub enum NodeError {
         /// The error of the system.
         source: std::io::Error,
     },
-    /// The record of the last run cannot be saved.
+    /// The files outside the library that identify its last run cannot be saved (`folder_marks`).
     #[error(
         "cannot keep the record of this device's last run in {folder} ({source}). Without it, a restart cannot be \
         told from a copied library. Make that folder writable, or set XDG_STATE_HOME to a writable folder beside \
@@ -162,8 +166,8 @@ pub enum NodeError {
         /// The two blocks.
         blocks: [BlockHash; 2],
     },
-    /// This device's disk went back in time: another device has seen a later incarnation of it.
-    /// When the ledger is opened again, its votes count as lost.
+    /// This device's disk went back in time: another device has seen a later incarnation of it. When the ledger is
+    /// opened again, its votes count as lost.
     #[error("device {by} knows a later state of this library, which catches up now: try again")]
     WentBack {
         /// The device that has seen it.
@@ -172,8 +176,8 @@ pub enum NodeError {
     /// This device has taken edits of its own from a bundle that are newer than its library.
     #[error("this library is an earlier copy and has just got its later changes back: try again")]
     BehindItself,
-    /// This device changes to the branch of another one, which left this branch below the tip. The
-    /// ledger is rebuilt up to that height.
+    /// This device changes to the branch of another device, which left this branch below the tip. The ledger is rebuilt
+    /// up to the fork.
     #[error(
         "device {to} continues from block {fork}: this device goes back to that block to join it"
     )]
@@ -227,7 +231,8 @@ impl NodeError {
     }
 }
 
-/// An I/O error, with the action and the path. A full disk has its own variant.
+/// Returns a function for `map_err` that adds the action and the path to an I/O error. A full disk becomes
+/// `StoreError::DiskFull`, so that [`NodeError::is_disk_full`] recognises it.
 pub(crate) fn io(doing: &'static str, path: &Path) -> impl FnOnce(std::io::Error) -> NodeError {
     move |source| {
         let path = path.to_path_buf();
@@ -259,8 +264,8 @@ pub enum SubmitError {
         /// Maximum size in bytes.
         bytes_max: usize,
     },
-    /// The log failed. The edits were not acknowledged; whether they are in the log is known only
-    /// when it is opened again.
+    /// The log failed. The edits were not acknowledged; whether they are in the log is known only when it is opened
+    /// again.
     #[error("{0}")]
     Ledger(Arc<NodeError>),
     /// The log is closed after a failure and cannot be opened again. None of these edits is in it.
@@ -275,7 +280,7 @@ pub enum SubmitError {
     /// A recovery is in progress already.
     #[error("this device is being recovered already. Wait a few seconds")]
     Recovering,
-    /// This device has no network, so it cannot follow another one.
+    /// This device neither listens nor dials, so it cannot follow another device.
     #[error("this device is not connected to the others now")]
     Alone,
     /// The device to follow is not another member of the household.

@@ -1,6 +1,12 @@
-//! The thread that runs the engine. It takes requests, messages and finished syncs, and puts out
-//! answers, messages and syncs. All links are on this thread, so a message never changes threads.
-//! Only the disk has its own thread, because it blocks.
+//! The thread that runs the engine. It owns the engine, the network and the log, so none of them needs a lock.
+//!
+//! The loop sleeps until a request of a `Node`, a message, a finished sync or a timer wakes it. It then runs one
+//! *turn*: it gives the engine all events that have arrived, sends the resulting messages, starts a sync, publishes the
+//! new state and answers the callers. So many edits share one signature and one sync. All connections are on this
+//! thread, and only syncs run on another one, because they block.
+//!
+//! If the engine fails, for example on a full disk, the loop drops it as if the process had crashed. `recovery` opens
+//! the ledger again as a new incarnation.
 
 mod alarm;
 mod epoch;
@@ -34,7 +40,7 @@ use crate::mempool::{EditState, Ticket};
 use crate::network::{IncomingEntries, Network, NetworkEvent};
 use crate::node::TaskAnswer;
 use crate::published::Published;
-use crate::voting::{BucketChannel, BucketEvent};
+use crate::voting::{BackupChannel, BackupEvent};
 use alarm::Alarm;
 pub(crate) use pending::PendingRequest;
 use recovery::Repair;
@@ -44,61 +50,68 @@ pub(crate) use request::{Request, TaskReply};
 /// Maximum number of events in one turn, which share a batch and a sync.
 const EVENTS_PER_TURN: usize = 4096;
 
-/// How often the height of the ledger is saved.
-const REACHED_NOTED_EVERY: Duration = Duration::from_secs(10);
+/// How often the durable height of the ledger is saved beside the device's key.
+const SAVE_HEIGHT_EVERY: Duration = Duration::from_secs(10);
 
-/// How often it is saved when the others were last heard from. If a crash loses that, a silent
+/// How often the times at which the peers were last heard from are saved. If a crash loses the newest values, a silent
 /// voter only stops counting later.
-const HEARD_NOTED_EVERY: Duration = Duration::from_mins(5);
+const SAVE_HEARD_EVERY: Duration = Duration::from_mins(5);
 
-/// The loop's own state.
+/// The engine with everything that it needs to run, and the state that outlives a failed engine.
 pub(crate) struct EventLoop {
+    /// The library's folder.
     root: PathBuf,
     /// `None` after a failure, until the next request opens the ledger again.
     engine: Option<Engine<DiskStore>>,
     requests: mpsc::Receiver<Request>,
-    bucket_channel: BucketChannel,
+    backup_channel: BackupChannel,
     network: Network,
     disk: Disk,
     alarm: Alarm,
     published: Arc<Published>,
+    /// The moment from which `Clock::now` counts.
     began: Instant,
+    /// The callers whose requests are in the engine.
     waiters: BTreeMap<Ticket, Waiter>,
     next_ticket: Ticket,
     /// The counters when the engine was last dropped.
     counts: Counts,
     /// The last saved height of the ledger, and when it was saved.
-    reached: (Height, Instant),
+    saved_height: (Height, Instant),
     /// After how long a silent voter stops counting. `None`: never.
     prune_after: Option<Micros>,
     /// The last pending edit of each device that users see here.
     shown_edits: Vec<EditId>,
     /// What was last saved about when the others were heard from, and when it was saved.
-    heard: (BTreeMap<DeviceId, Heard>, Instant),
-    /// Why the engine was dropped, if it helps to open the ledger again or to rebuild it.
+    saved_heard: (BTreeMap<DeviceId, Heard>, Instant),
+    /// What to do about the error that ended the engine. `None` if the engine runs, or no repair is due.
     repair: Option<Repair>,
-    /// The ledger file that was replaced by another one.
+    /// A file of the ledger that was replaced from outside while it was open. If this is set, the ledger is never
+    /// opened again.
     replaced: Option<PathBuf>,
     /// Whether the removal of this device was saved.
-    removal_noted: bool,
+    removal_saved: bool,
     /// The mark of the sync in progress, and the incarnation that started it.
     syncing: Option<(Mark, Incarnation)>,
     /// The file outside the library that lists the members.
     members_file: Option<PathBuf>,
     /// Saves outside the library how far the ledger is durable.
     durable_mark: Option<Arc<dyn EndObserver>>,
-    /// Whether edits of dropped blocks must be submitted again.
+    /// Whether the ledger was rebuilt from the majority's blocks, and the edits of its own dropped blocks must still be
+    /// submitted again.
     outvoted: bool,
-    /// Whether there is no ledger and the links were closed for that.
-    silent: bool,
+    /// Whether the connections were closed because there is no engine.
+    has_disconnected: bool,
 }
 
 /// What the loop wakes up for.
 enum Wakeup {
+    /// `None` if all handles of the node were dropped.
     Request(Option<Request>),
     Link(LinkEvent),
-    Bucket(BucketEvent),
+    Backup(BackupEvent),
     IncomingEntries(IncomingEntries),
+    /// The addresses of the peers may have changed.
     Addresses,
     Synced(Result<(), StoreError>),
     Time,
@@ -108,13 +121,14 @@ impl EventLoop {
     pub(crate) fn new(
         root: PathBuf,
         mut engine: Engine<DiskStore>,
-        (requests, bucket_channel): (mpsc::Receiver<Request>, BucketChannel),
+        (requests, backup_channel): (mpsc::Receiver<Request>, BackupChannel),
         network: Network,
         published: Arc<Published>,
         began: Instant,
     ) -> Self {
-        // Names of reads are sent over the network. None may repeat one of an earlier incarnation,
-        // or a late answer to that one would be counted.
+        // A ticket is also the id of a read, which is sent over the network. No id may repeat one of an earlier
+        // incarnation, or a late answer to that read would be counted. So tickets start at a random number. The highest
+        // bit is left to the engine's own reads.
         let next_ticket = engine.me().incarnation.nonce >> 1;
         let heard = engine.last_heard().clone();
         let durable_mark = engine.store().watcher();
@@ -123,11 +137,11 @@ impl EventLoop {
             members_file: None,
             durable_mark,
             outvoted,
-            silent: false,
+            has_disconnected: false,
             root,
             engine: Some(engine),
             requests,
-            bucket_channel,
+            backup_channel,
             network,
             disk: Disk::default(),
             alarm: Alarm::default(),
@@ -136,18 +150,19 @@ impl EventLoop {
             waiters: BTreeMap::new(),
             next_ticket,
             counts: Counts::default(),
-            reached: (0, began),
+            saved_height: (0, began),
             prune_after: None,
             shown_edits: Vec::new(),
-            heard: (heard, began),
+            saved_heard: (heard, began),
             repair: None,
             replaced: None,
-            removal_noted: false,
+            removal_saved: false,
             syncing: None,
         }
     }
 
-    /// Runs until it is closed or all handles are dropped. The port and the files are free before `close` returns.
+    /// Runs the loop on `thread` until the node is closed or all its handles are dropped. The port and the files are
+    /// free before `Node::close` returns.
     pub(crate) fn start(mut self, thread: Dedicated) -> std::io::Result<()> {
         let work = async move {
             let done = self.serve().await;
@@ -161,6 +176,7 @@ impl EventLoop {
         })
     }
 
+    /// Runs turns until the loop ends. Returns the channel of the caller that closed the node, if there is one.
     async fn serve(&mut self) -> Option<oneshot::Sender<Result<(), NodeError>>> {
         // Finishes what a crash left undecided.
         self.end_turn();
@@ -174,39 +190,43 @@ impl EventLoop {
         }
     }
 
+    /// Waits for the first thing that needs a turn.
     async fn wakeup(&mut self) -> Wakeup {
         let wake_at = self.engine.as_ref().and_then(Engine::wake_at);
         let wake_at = wake_at.map(|at| self.began + Duration::from_micros(at));
+        // A repair that is due must not wait for the next event.
         let wake_at = wake_at.or(self.repair.is_some().then(Instant::now));
-        // Only streams of entries ever wait for room. Each request has a caller who holds its edits anyway.
-        let open = self.engine.as_ref().is_none_or(|engine| !engine.is_full());
+        // Only streams of entries ever wait for room in the mempool. Each request has a caller who holds its edits in
+        // memory anyway.
+        let takes_entries = self.engine.as_ref().is_none_or(|engine| !engine.is_full());
         tokio::select! {
             biased;
             synced = self.disk.synced(), if self.syncing.is_some() => Wakeup::Synced(synced),
-            news = self.network.next(open) => match news {
+            event = self.network.next(takes_entries) => match event {
                 NetworkEvent::Link(event) => Wakeup::Link(event),
-                NetworkEvent::IncomingEntries(brought) => Wakeup::IncomingEntries(brought),
+                NetworkEvent::IncomingEntries(entries) => Wakeup::IncomingEntries(entries),
                 NetworkEvent::Addresses => Wakeup::Addresses,
             },
-            word = self.bucket_channel.next() => Wakeup::Bucket(word),
+            event = self.backup_channel.next() => Wakeup::Backup(event),
             request = self.requests.recv() => Wakeup::Request(request),
             () = self.alarm.wait(wake_at) => Wakeup::Time,
         }
     }
 
-    /// Handles the event that woke the loop and all events queued behind it in one turn.
+    /// Runs one turn, with the event that woke the loop and up to `EVENTS_PER_TURN` that are queued behind it. Returns
+    /// whether the loop ends, and the channel of the caller that closed the node.
     fn turn(&mut self, wakeup: Wakeup) -> (bool, Option<oneshot::Sender<Result<(), NodeError>>>) {
         let mut ended = (false, None);
         match wakeup {
             Wakeup::Request(None) => ended.0 = true,
-            Wakeup::Request(Some(request)) => ended = self.ask(request),
-            Wakeup::Link(event) => self.linked(event),
-            Wakeup::Bucket(word) => {
-                let event = self.bucket_channel.translate(word);
+            Wakeup::Request(Some(request)) => ended = self.on_request(request),
+            Wakeup::Link(event) => self.on_link_event(event),
+            Wakeup::Backup(event) => {
+                let event = self.backup_channel.translate(event);
                 self.take(event);
             }
-            Wakeup::IncomingEntries(brought) => self.brought(brought),
-            Wakeup::Addresses => self.published.show_contacts(&self.network),
+            Wakeup::IncomingEntries(entries) => self.on_entries(entries),
+            Wakeup::Addresses => self.published.publish_contacts(&self.network),
             Wakeup::Synced(outcome) => self.synced(outcome),
             Wakeup::Time => self.attempt(|engine, clock| engine.take(clock, Event::Tick)),
         }
@@ -215,17 +235,17 @@ impl EventLoop {
                 break;
             }
             if let Some(event) = self.network.try_event() {
-                self.linked(event);
+                self.on_link_event(event);
                 continue;
             }
             if !self.engine.as_ref().is_some_and(Engine::is_full)
-                && let Some(brought) = self.network.try_next_entry()
+                && let Some(entries) = self.network.try_next_entry()
             {
-                self.brought(brought);
+                self.on_entries(entries);
                 continue;
             }
             match self.requests.try_recv() {
-                Ok(request) => ended = self.ask(request),
+                Ok(request) => ended = self.on_request(request),
                 Err(_) => break,
             }
         }
@@ -233,12 +253,17 @@ impl EventLoop {
         ended
     }
 
-    fn ask(&mut self, request: Request) -> (bool, Option<oneshot::Sender<Result<(), NodeError>>>) {
+    /// Handles one request. Returns the same as `turn`.
+    fn on_request(
+        &mut self,
+        request: Request,
+    ) -> (bool, Option<oneshot::Sender<Result<(), NodeError>>>) {
+        // These requests work without an engine, so they come before `ensure_open`.
         let request = match request {
             Request::Close { done } => return (true, Some(done)),
             Request::Listen { listener, done } => {
                 let listening = self.network.listen(&self.root, listener);
-                self.published.show_contacts(&self.network);
+                self.published.publish_contacts(&self.network);
                 // The caller may be gone.
                 drop(done.send(listening));
                 return (false, None);
@@ -248,7 +273,7 @@ impl EventLoop {
                 self.take(Event::Down(device));
                 return (false, None);
             }
-            Request::Room {
+            Request::DiskSpace {
                 free_bytes,
                 disk_full,
             } => {
@@ -273,7 +298,7 @@ impl EventLoop {
             request.fail(error);
             return (false, None);
         }
-        if let Some(error) = self.no_writes() {
+        if let Some(error) = self.write_refusal() {
             match request {
                 Request::Submit { reply, .. } | Request::Change { reply, .. } => {
                     Waiter::Edits(reply).fail(&error);
@@ -296,8 +321,8 @@ impl EventLoop {
                 self.take(Event::Change { ticket, change });
             }
             Request::Task { task, reply } => self.update_task(task, reply),
-            Request::Look { task, reply } => self.look(&task, reply),
-            Request::List { reply } => self.list(reply),
+            Request::TaskStatus { task, reply } => self.answer_task_status(&task, reply),
+            Request::ListTasks { reply } => self.list_tasks(reply),
             Request::Pending(request) => self.on_pending(request),
             Request::Read { reply } => {
                 let ticket = self.ticket(Waiter::Read(reply));
@@ -307,11 +332,12 @@ impl EventLoop {
                 right,
                 nonce,
                 reply,
-            } => self.start_epoch_alone(right, nonce, reply),
+            } => self.on_recover(right, nonce, reply),
             Request::Follow { device, reply } => self.follow(device, reply),
             Request::Learn { blocks, reply } => self.learn(blocks, reply),
-            Request::RepairBlock(error) => self.mend(error),
-            Request::Room { .. }
+            Request::RepairBlock(error) => self.on_damaged_block(error),
+            // These were handled at the top.
+            Request::DiskSpace { .. }
             | Request::PruneAfter(_)
             | Request::Listen { .. }
             | Request::Ban(_)
@@ -320,10 +346,11 @@ impl EventLoop {
         (false, None)
     }
 
-    fn brought(&mut self, (entries, replies): IncomingEntries) {
+    /// Submits the entries that a program has sent over the network, each as an edit with its own answer.
+    fn on_entries(&mut self, (entries, replies): IncomingEntries) {
         let refused = self.ensure_open().err();
         let refused = refused.map(|error| SubmitError::NotTaken(Arc::new(error)));
-        let refused = refused.or_else(|| self.no_writes());
+        let refused = refused.or_else(|| self.write_refusal());
         for Entry { id, payload } in entries {
             let waiter = Waiter::Entry(id, replies.clone());
             if let Some(error) = &refused {
@@ -336,26 +363,28 @@ impl EventLoop {
         }
     }
 
-    fn linked(&mut self, event: LinkEvent) {
+    /// Passes an event of a connection to the network, and to the engine if it concerns the ledger.
+    fn on_link_event(&mut self, event: LinkEvent) {
         let event = self.network.translate(event);
-        // The addresses or the condition of a device changed, or it went offline, and its clock no
+        // The addresses or the condition of a peer may have changed. Or the peer went offline, so that its clock no
         // longer counts.
         if matches!(event, None | Some(Event::Misses { .. } | Event::Down(_))) {
-            self.published.show_contacts(&self.network);
+            self.published.publish_contacts(&self.network);
         }
         if let Some(event) = event {
             self.take(event);
         }
     }
 
+    /// Gives an event to the engine. Without an engine, the event is dropped.
     fn take(&mut self, event: Event) {
         self.attempt(|engine, clock| engine.take(clock, event));
     }
 
-    /// Carries out the results of the turn. Messages go first, so that they travel while the disk
-    /// syncs; then the sync. The tip is published before its watchers are notified.
+    /// Carries out the results of the turn. Messages go first, so that they travel while the disk syncs. Callers are
+    /// answered only after the tip is published, so that they can read the block that their receipt names.
     fn end_turn(&mut self) {
-        self.recover();
+        self.run_due_repair();
         let mut actions = Vec::new();
         self.attempt(|engine, clock| {
             actions = engine.finish(clock)?;
@@ -365,7 +394,7 @@ impl EventLoop {
         for action in actions {
             match action {
                 Action::Send { to, message } => self.network.send(to, &message),
-                Action::AskBucket(question) => self.bucket_channel.ask(*question),
+                Action::AskBucket(question) => self.backup_channel.ask(*question),
                 Action::Refused { from, code, detail } => {
                     tracing::warn!(device = %from, ?code, detail, "a message of a device was refused");
                 }
@@ -377,24 +406,25 @@ impl EventLoop {
             self.published.publish(engine);
             self.network.set_pending_edits(engine.pending());
             self.network.set_missing_voters(engine.missing_voters());
-            self.follow_members();
+            self.update_members();
         }
-        self.note_reached(REACHED_NOTED_EVERY);
-        self.note_heard(HEARD_NOTED_EVERY);
+        self.save_height_if_due(SAVE_HEIGHT_EVERY);
+        self.save_heard_if_due(SAVE_HEARD_EVERY);
         for answer in answers {
             self.answer(answer);
         }
         self.check_voting_status();
         self.resubmit_outvoted();
-        if self.engine.is_none() && self.repair.is_none() && !self.silent {
-            // The others must not count on a device that does not answer.
-            self.silent = true;
+        if self.engine.is_none() && self.repair.is_none() && !self.has_disconnected {
+            // The peers must not count on a device that does not answer.
+            self.has_disconnected = true;
             self.network.close_links();
         }
     }
 
-    /// Allows connections from the current members, and saves the list.
-    fn follow_members(&mut self) {
+    /// If the members have changed, allows connections from exactly the new members. Unless this device is healing or
+    /// has lost its vote, it also saves their list and whether it is still a candidate.
+    fn update_members(&mut self) {
         let Some(engine) = &self.engine else {
             return;
         };
@@ -403,30 +433,31 @@ impl EventLoop {
         if !self.network.admit(members, removed) || *engine.standing() != VotingStatus::Good {
             return;
         }
-        let mut durable_mark = identity::save_members(&self.root, members);
+        let mut saved = identity::save_members(&self.root, members);
         if let Some(file) = &self.members_file {
-            durable_mark = durable_mark.and(identity::write_members(file, members));
+            saved = saved.and(identity::write_members(file, members));
         }
         let me = members.member(engine.me().device);
         if me.is_some_and(|me| me.role == Role::Voter) {
-            durable_mark = durable_mark.and(identity::clear_candidate(&self.root));
+            saved = saved.and(identity::clear_candidate(&self.root));
         } else if engine.wants_vote() {
-            durable_mark = durable_mark.and(identity::mark_candidate(&self.root));
+            saved = saved.and(identity::mark_candidate(&self.root));
         }
-        if let Err(error) = durable_mark {
-            // Without the list, a ledger that is damaged later may not find the devices that could
-            // repair it.
+        if let Err(error) = saved {
+            // Without the list, a ledger that is damaged later may not find the devices that could repair it.
             tracing::warn!(%error, "could not save the members of the household");
         }
-        self.published.show_contacts(&self.network);
+        self.published.publish_contacts(&self.network);
     }
 
+    /// Sends the answer in `action` to the caller that waits for it.
     fn answer(&mut self, action: Action) {
         // The caller may be gone.
         match action {
             Action::Acknowledge(ticket, receipt) => match self.waiters.remove(&ticket) {
                 Some(Waiter::Edits(reply)) => drop(reply.send(Ok(receipt))),
                 Some(Waiter::Entry(id, replies)) => {
+                    // A pending entry is in no block, so its receipt names the tip.
                     let tip = self.published.tip();
                     let receipt = EntryReceipt {
                         height: receipt.height.unwrap_or(tip.height),
@@ -438,7 +469,7 @@ impl EventLoop {
                 Some(Waiter::Task(reply)) => drop(reply.send(Ok(TaskAnswer::of(&receipt)))),
                 Some(Waiter::Read(_) | Waiter::Recovery(_) | Waiter::Carry(_)) | None => {}
             },
-            Action::EpochStart { ticket, begun } => self.begun(ticket, begun),
+            Action::EpochStart { ticket, begun } => self.on_epoch_start(ticket, begun),
             Action::Readable { ticket, height } => {
                 if let Some(Waiter::Read(reply)) = self.waiters.remove(&ticket) {
                     drop(reply.send(Ok(height)));
@@ -448,14 +479,16 @@ impl EventLoop {
         }
     }
 
+    /// Registers a waiting caller, and returns the ticket with which the engine will answer it.
     fn ticket(&mut self, waiter: Waiter) -> Ticket {
         self.next_ticket += 1;
-        self.waiters.insert(self.next_ticket, waiter);
+        let earlier = self.waiters.insert(self.next_ticket, waiter);
+        debug_assert!(earlier.is_none(), "each ticket is used only once");
         self.next_ticket
     }
 
-    /// Runs the engine. If it fails, it is dropped as if the process had crashed there, and
-    /// everything not acknowledged is answered with the error.
+    /// Runs `work` on the engine, if there is one. If `work` fails, the engine is dropped as if the process had crashed
+    /// there, and every waiting caller gets the error.
     fn attempt(
         &mut self,
         work: impl FnOnce(&mut Engine<DiskStore>, Clock) -> Result<(), NodeError>,
@@ -488,10 +521,11 @@ impl EventLoop {
         }
     }
 
+    /// Seals the log, and saves the values that are otherwise saved only from time to time.
     fn seal(&mut self) -> Result<(), NodeError> {
         self.engine.as_mut().map_or(Ok(()), Engine::seal)?;
-        self.note_reached(Duration::ZERO);
-        self.note_heard(Duration::ZERO);
+        self.save_height_if_due(Duration::ZERO);
+        self.save_heard_if_due(Duration::ZERO);
         Ok(())
     }
 }

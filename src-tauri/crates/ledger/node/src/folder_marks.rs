@@ -1,16 +1,15 @@
-//! Distinguishes a restart of this device from the start of a folder that was restored from a
-//! backup or copied. Such a folder lacks votes, and must not vote as if nothing had happened.
+//! Distinguishes a normal restart from the start of a library folder that was copied, or put back from an earlier time.
+//! Such a folder lacks votes that the device has given, and must not vote as if nothing had happened
+//! (`engine/missing_votes.rs`). `opening` runs this check at each start.
 //!
-//! Each incarnation writes a number into the library, and the same number into a file outside it,
-//! together with the inode of the library's folder of keys. A folder from an earlier time has an
-//! earlier number; a copy has a different inode; a folder on another machine has no file outside.
-//! If a whole disk is rolled back, both files go back together, and this check notices nothing.
-//! Then only the other devices can detect it.
+//! Each start writes a random token into the library, and the same token into a file outside it, together with the
+//! inode of the library's identity folder. A folder from an earlier time has an earlier token, a copy has a different
+//! inode, and a folder on another machine has no file outside. If a whole disk is rolled back, both files go back
+//! together, and this check notices nothing. Then only the other devices can detect it.
 //!
-//! A backup that was made while the device ran has the number of that same incarnation. So a third
-//! file records the durable end of the ledger (`durable_mark`). A fourth one lists the household's
-//! members: a folder from before the others joined would otherwise reject them, although only they
-//! know what it lacks.
+//! A copy that was made while the device ran has the token of that same run. So a third file records the durable end of
+//! the ledger (`durable_mark`). A fourth file lists the household's members: a folder from before the others joined
+//! would otherwise reject them, although only they know what it lacks.
 
 mod durable_mark;
 
@@ -27,15 +26,15 @@ use crate::error::{NodeError, io};
 use crate::identity;
 pub(crate) use durable_mark::DurableMark;
 
-/// The file in the library.
+/// The file with the token, in the library's identity folder.
 const FILE: &str = "life";
 
 /// The result of comparing the two files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum FolderState {
-    /// It is the folder that ran last, or one that never ran.
+    /// The folder is the one that ran last, or has never run.
     Known,
-    /// It is a different folder: restored, copied or moved.
+    /// The folder was put back from an earlier time, copied or moved.
     Other,
 }
 
@@ -43,23 +42,25 @@ pub(crate) enum FolderState {
 #[derive(Debug)]
 pub(crate) struct FolderMarks {
     root: PathBuf,
+    /// The path of the file outside the library.
     outside: PathBuf,
-    /// The number in the library.
+    /// The token in the library. `None` if the file is missing.
     inside: Option<String>,
 }
 
 /// The contents of the file outside.
 #[derive(Debug, PartialEq, Eq)]
 struct ExternalMark {
-    now: String,
-    /// The previous number, while the number in the library is being changed.
-    before: Option<String>,
+    /// The token of the last start.
+    token: String,
+    /// The previous token. It is valid too while the token in the library is being changed.
+    previous: Option<String>,
     inode: u64,
 }
 
 impl FolderMarks {
-    /// Reads the marks of the library in `root`, inside it and in `folder`.
-    pub(crate) fn look(
+    /// Reads the marks of the library in `root`, inside it and in `folder`, and compares them.
+    pub(crate) fn check(
         root: &Path,
         folder: &Path,
         device: DeviceId,
@@ -71,33 +72,35 @@ impl FolderMarks {
         };
         let outside = read(&folder_marks.outside)?;
         let inode = folder_marks.inode()?;
-        let past = match (
+        let folder_state = match (
             &folder_marks.inside,
             outside.as_deref().map(ExternalMark::parse),
         ) {
             (None, None) => FolderState::Known,
-            (Some(inside), Some(Some(outside))) if outside.knows(inside, inode) => {
+            (Some(inside), Some(Some(outside))) if outside.matches(inside, inode) => {
                 FolderState::Known
             }
             _ => FolderState::Other,
         };
-        Ok((folder_marks, past))
+        Ok((folder_marks, folder_state))
     }
 
     /// Marks this folder, and no other, as the one that runs now.
     pub(crate) fn mark(self) -> Result<(), NodeError> {
         let inode = self.inode()?;
-        let now = hex::encode(kinfolio_environment::random::<16>());
-        let said = |before: &Option<String>| {
-            let before = before.as_deref().unwrap_or("-");
-            format!("{now} {before} {inode}\n")
+        let token = hex::encode(kinfolio_environment::random::<16>());
+        let outside_text = |previous: &Option<String>| {
+            let previous = previous.as_deref().unwrap_or("-");
+            format!("{token} {previous} {inode}\n")
         };
         if let Some(folder) = self.outside.parent() {
             fs::create_dir_all(folder).map_err(io("could not create", folder))?;
         }
-        identity::write_durably(&self.outside, said(&self.inside))?;
-        identity::write_durably(&self.root.join(IDENTITY_FOLDER).join(FILE), &now)?;
-        identity::write_durably(&self.outside, said(&None))
+        // A crash between these writes must not look like a rollback. So the file outside accepts both tokens until the
+        // library has the new one.
+        identity::write_durably(&self.outside, outside_text(&self.inside))?;
+        identity::write_durably(&self.root.join(IDENTITY_FOLDER).join(FILE), &token)?;
+        identity::write_durably(&self.outside, outside_text(&None))
     }
 
     fn inode(&self) -> Result<u64, NodeError> {
@@ -110,24 +113,24 @@ impl FolderMarks {
 impl ExternalMark {
     fn parse(text: &str) -> Option<Self> {
         let mut words = text.split_whitespace();
-        let now = words.next()?;
-        let before = words.next()?;
+        let token = words.next()?;
+        let previous = words.next()?;
         let inode = words.next()?;
         Some(Self {
-            now: now.to_owned(),
-            before: (before != "-").then(|| before.to_owned()),
+            token: token.to_owned(),
+            previous: (previous != "-").then(|| previous.to_owned()),
             inode: inode.parse().ok()?,
         })
     }
 
-    fn knows(&self, inside: &str, inode: u64) -> bool {
-        let is_last = self.now == inside || self.before.as_deref() == Some(inside);
+    /// Whether this mark belongs to a library with the token `inside` and this inode.
+    fn matches(&self, inside: &str, inode: u64) -> bool {
+        let is_last = self.token == inside || self.previous.as_deref() == Some(inside);
         is_last && self.inode == inode
     }
 }
 
-/// Checks that the record of the last run can be written into `folder`, which is created if it is
-/// missing.
+/// Checks that the marks can be written into `folder`, which is created if it is missing.
 ///
 /// # Errors
 /// [`NodeError::NoRecord`].
@@ -139,7 +142,8 @@ pub fn expect_writable_record(folder: &Path) -> Result<(), NodeError> {
     ));
     let written = fs::create_dir_all(folder).and_then(|()| fs::write(&probe, "probe"));
     let removed = files::remove_file(&probe);
-    // The folder is usually on the library's disk, where opening the library releases space that was set aside.
+    // A full disk is no error here. The folder is usually on the library's disk, where opening the library releases
+    // space that was set aside.
     if written.as_ref().is_err_and(files::is_disk_full) {
         return Ok(());
     }
@@ -149,15 +153,15 @@ pub fn expect_writable_record(folder: &Path) -> Result<(), NodeError> {
     })
 }
 
-/// Notes in `folder` that the closed library of `device` was copied completely, and that only the copy at `to` will
-/// run from now on. So the copy keeps its vote, unless the library at `from` had lost it.
+/// Notes in `folder` that the closed library of `device` was copied completely, and that only the copy at `to` will run
+/// from now on. So the copy keeps its vote, unless the library at `from` had lost it.
 ///
 /// # Errors
 /// A mark cannot be read or written.
 pub fn note_move(folder: &Path, device: DeviceId, from: &Path, to: &Path) -> Result<(), NodeError> {
-    let (marks, past) = FolderMarks::look(from, folder, device)?;
+    let (marks, folder_state) = FolderMarks::check(from, folder, device)?;
     let root = to.to_path_buf();
-    match past {
+    match folder_state {
         FolderState::Known => FolderMarks { root, ..marks }.mark(),
         FolderState::Other => Ok(()),
     }
@@ -168,6 +172,7 @@ pub(crate) fn members_file(folder: &Path, device: DeviceId) -> PathBuf {
     folder.join(format!("{device}.members"))
 }
 
+/// The trimmed text of a file. `None` if it does not exist.
 fn read(path: &Path) -> Result<Option<String>, NodeError> {
     match fs::read_to_string(path) {
         Ok(text) => Ok(Some(text.trim().to_owned())),
@@ -200,9 +205,9 @@ mod tests {
         let keys = root.join(IDENTITY_FOLDER);
         fs::create_dir_all(&keys).unwrap();
         let start = |root: &Path, state: &Path| {
-            let (folder_marks, past) = FolderMarks::look(root, state, device()).unwrap();
+            let (folder_marks, folder_state) = FolderMarks::check(root, state, device()).unwrap();
             folder_marks.mark().unwrap();
-            past
+            folder_state
         };
         assert_eq!(start(&root, &state), FolderState::Known, "never ran");
         assert_eq!(start(&root, &state), FolderState::Known, "ran before");
@@ -241,16 +246,16 @@ mod tests {
         let state = dir.path().join("state");
         let keys = root.join(IDENTITY_FOLDER);
         fs::create_dir_all(&keys).unwrap();
-        let look = || FolderMarks::look(&root, &state, device()).unwrap();
-        look().0.mark().unwrap();
-        let before = fs::read_to_string(keys.join(FILE)).unwrap();
-        look().0.mark().unwrap();
+        let check = || FolderMarks::check(&root, &state, device()).unwrap();
+        check().0.mark().unwrap();
+        let previous = fs::read_to_string(keys.join(FILE)).unwrap();
+        check().0.mark().unwrap();
         // The state between the write of the first file and the second.
         let outside = state.join(device().to_string());
         let text = fs::read_to_string(&outside).unwrap();
-        fs::write(&outside, text.replace(" - ", &format!(" {before} "))).unwrap();
-        assert_eq!(look().1, FolderState::Known);
-        fs::write(keys.join(FILE), &before).unwrap();
-        assert_eq!(look().1, FolderState::Known);
+        fs::write(&outside, text.replace(" - ", &format!(" {previous} "))).unwrap();
+        assert_eq!(check().1, FolderState::Known);
+        fs::write(keys.join(FILE), &previous).unwrap();
+        assert_eq!(check().1, FolderState::Known);
     }
 }

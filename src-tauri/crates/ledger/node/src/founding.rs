@@ -1,4 +1,8 @@
-//! The first block of a household.
+//! Founds a household: creates the first device's key, the recovery key, and a ledger with the first block.
+//!
+//! A new ledger is written in `DRAFT_FOLDER`, and renamed when it is complete. So a crash never leaves half a ledger
+//! that would later be taken for a damaged one. Joining (`pairing`) and `restoring` create their ledgers with the same
+//! functions.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -39,8 +43,8 @@ impl Founder {
         self.found_with(root, &[])
     }
 
-    /// Creates a household of several devices, each in its own folder. For measurements and tests
-    /// that run all of them on one machine.
+    /// Creates a household of several devices, each in its own folder. For measurements and tests that run all of them
+    /// on one machine.
     ///
     /// # Errors
     /// As [`Founder::found`].
@@ -57,7 +61,7 @@ impl Founder {
         for root in others {
             identity::save_recovery_key(root, &recovery)?;
             identity::save_founding(root, &block)?;
-            write(root, &[Record::Learned(Arc::clone(&block))])?;
+            write_ledger(root, &[Record::Learned(Arc::clone(&block))])?;
         }
         write_founded(first, &block)
     }
@@ -68,7 +72,7 @@ impl Founder {
         write_founded(root, &block)
     }
 
-    /// Creates this device's key and a block signed with it, and saves the recovery key.
+    /// Creates this device's key and the founding block, which is signed with that key. Also saves the recovery key.
     fn found_block(
         &self,
         root: &Path,
@@ -118,7 +122,7 @@ fn write_founded(root: &Path, block: &Arc<Block>) -> Result<(), NodeError> {
     };
     let block = Arc::clone(block);
     identity::save_founding(root, &block)?;
-    write(
+    write_ledger(
         root,
         &[
             Record::Incarnation(owner.incarnation),
@@ -128,15 +132,16 @@ fn write_founded(root: &Path, block: &Arc<Block>) -> Result<(), NodeError> {
     )
 }
 
-pub(crate) fn write(root: &Path, records: &[Record]) -> Result<(), NodeError> {
+/// Creates the ledger in `root` with these records, completely or not at all.
+pub(crate) fn write_ledger(root: &Path, records: &[Record]) -> Result<(), NodeError> {
     let mut store = begin_draft(root)?;
     for record in records {
         store.append(record)?;
     }
-    appear(root, store)
+    finish_draft(root, store)
 }
 
-/// Creates an unfinished log, replacing one that was never finished.
+/// Creates an empty log in `DRAFT_FOLDER`. A draft that was never finished is removed first.
 pub(crate) fn begin_draft(root: &Path) -> Result<DiskStore, NodeError> {
     let draft = root.join(DRAFT_FOLDER);
     if draft.exists() {
@@ -145,17 +150,18 @@ pub(crate) fn begin_draft(root: &Path) -> Result<DiskStore, NodeError> {
     Ok(DiskStore::create(&draft)?)
 }
 
-/// Seals the unfinished log, and turns it into the ledger.
-pub(crate) fn appear(root: &Path, mut draft: DiskStore) -> Result<(), NodeError> {
+/// Seals the draft, and renames it to the ledger's folder.
+pub(crate) fn finish_draft(root: &Path, mut draft: DiskStore) -> Result<(), NodeError> {
     draft.seal()?;
     // Windows does not rename a folder with an open file.
     drop(draft);
     let ledger = root.join(LEDGER_FOLDER);
-    let appeared = files::rename(root.join(DRAFT_FOLDER), &ledger);
-    appeared.map_err(io("could not create", &ledger))?;
+    let renamed = files::rename(root.join(DRAFT_FOLDER), &ledger);
+    renamed.map_err(io("could not create", &ledger))?;
     identity::sync_folder(root)
 }
 
+/// Fails if `root` has a ledger already.
 pub(crate) fn refuse_existing(root: &Path) -> Result<(), NodeError> {
     if root.join(LEDGER_FOLDER).exists() {
         Err(NodeError::Exists {
@@ -166,6 +172,7 @@ pub(crate) fn refuse_existing(root: &Path) -> Result<(), NodeError> {
     }
 }
 
+/// Checks that `name` may be written into the ledger. `what` says in the error whose name it is.
 pub(crate) fn check_name(what: &'static str, name: &str) -> Result<(), NodeError> {
     if name.len() <= NAME_BYTES_MAX && is_legible(name) {
         return Ok(());

@@ -1,7 +1,12 @@
-//! The identity of this device, and what it must know if its ledger is lost: its key, created once
-//! and readable only by its owner; its household, as the founding block and the last known members;
-//! and the last known height of the ledger, which shows whether a ledger was cut or only lacks what
-//! was not synced before a crash.
+//! The small files in the library's identity folder. They hold what a device must know even if its ledger is lost or
+//! rebuilt:
+//!
+//! - Its key, which is created once and readable only by its owner, and the household's recovery key.
+//! - The founding block and the last known members, with which a device whose ledger is gone still finds its household.
+//! - The last known height of the ledger, which shows that a ledger was cut off.
+//! - Empty marker files for steps that must be finished after a restart, such as asking for a vote.
+//!
+//! This module only reads and writes the files. Its callers decide what follows from them.
 
 use std::collections::BTreeMap;
 use std::io::ErrorKind;
@@ -22,6 +27,7 @@ use crate::IDENTITY_FOLDER;
 use crate::engine::Heard;
 use crate::error::{NodeError, io};
 
+/// The device's private key, in hexadecimal.
 const FILE: &str = "device.key";
 
 /// A copy of the first block.
@@ -30,19 +36,18 @@ const FOUNDING_FILE: &str = "household.block";
 /// The household's recovery key, which all its devices have.
 const RECOVERY_FILE: &str = "recovery.key";
 
-/// Exists while this device was restored from a bucket and is not a member yet.
+/// Exists while this device was restored from the backup and is not a member yet.
 const RESTORED_FILE: &str = "restored";
 
-/// Exists from when the ledger was rebuilt for another epoch until all data derived from it was
-/// rebuilt, too.
-const PARTED_FILE: &str = "parted";
+/// Exists from when the ledger was rebuilt with another history until all data derived from it was rebuilt, too.
+const NEW_HISTORY_FILE: &str = "parted";
 
-/// Exists from when the ledger was rebuilt because the others had different blocks, until the edits
-/// of the dropped blocks are submitted again.
+/// Exists from when the ledger was rebuilt because the others had different blocks, until the edits of the dropped
+/// blocks are submitted again.
 const OUTVOTED_FILE: &str = "outvoted";
 
 /// The last known height of the ledger.
-const REACHED_FILE: &str = "ledger.reached";
+const LAST_HEIGHT_FILE: &str = "ledger.reached";
 
 /// The last known members.
 const MEMBERS_FILE: &str = "household.members";
@@ -50,10 +55,11 @@ const MEMBERS_FILE: &str = "household.members";
 /// Exists while this device is to get a vote and has none yet.
 const CANDIDATE_FILE: &str = "stands-for-vote";
 
-/// The height of a state that this device received, if it is above its chain.
-const SEEN_FILE: &str = "has-seen";
+/// The height of the checkpoint that users see, while the chain may not reach it. Otherwise 0.
+const SHOWN_HEIGHT_FILE: &str = "has-seen";
 
-/// When the others were last heard from.
+/// When each other member was last heard from. A line has its id, its silence in seconds, and the time in milliseconds
+/// since 1970.
 const HEARD_FILE: &str = "last-heard";
 
 /// Exists once this device has learned from others that it was removed.
@@ -65,7 +71,7 @@ pub(crate) fn save_recovery_key(root: &Path, key: &RecoveryKey) -> Result<(), No
     write_durably(&path, format!("{}\n", key.to_text()))
 }
 
-/// The recovery key of the household of the device in `root`.
+/// The recovery key of the household of the device in `root`, as it is saved there.
 ///
 /// # Errors
 /// If there is none, or it belongs to another household.
@@ -82,6 +88,7 @@ pub fn recovery_key(root: &Path) -> Result<RecoveryKey, NodeError> {
     let founding = founding(root)?;
     let state =
         ChainState::found(&founding).map_err(|refusal| NodeError::Unfit { height: 0, refusal })?;
+    // The saved key is right if it is the founding key, or has replaced that key.
     if key.earlier(state.recovery_key()).is_some() {
         Ok(key)
     } else {
@@ -89,15 +96,15 @@ pub fn recovery_key(root: &Path) -> Result<RecoveryKey, NodeError> {
     }
 }
 
-/// Creates a bucket as a member of the household. The name is shortened to the limit. The id is
-/// new, and the private half of the key is not kept, because a bucket signs nothing.
+/// Creates the member that represents the household's backup as a voter. The name is shortened to the limit. The id is
+/// new, and the private half of the key is not kept, because the backup signs nothing.
 pub fn new_bucket(name: &str) -> Member {
     let key = SigningKey::from_bytes(&random()).verifying_key();
     let end = name.floor_char_boundary(NAME_BYTES_MAX);
     Member::new(name[..end].to_owned(), key, Role::Bucket)
 }
 
-/// Creates a key and saves it durably.
+/// Creates the device's key and saves it durably. Fails if there is a key already.
 pub(crate) fn create(root: &Path) -> Result<SigningKey, NodeError> {
     let folder = root.join(IDENTITY_FOLDER);
     std::fs::create_dir_all(&folder).map_err(io("could not create", &folder))?;
@@ -122,20 +129,22 @@ pub(crate) fn members(root: &Path) -> Configuration {
     read_members(&root.join(IDENTITY_FOLDER).join(MEMBERS_FILE))
 }
 
+/// Writes a list of members into the file at `path`.
 pub(crate) fn write_members(path: &Path, members: &Configuration) -> Result<(), NodeError> {
     let mut bytes = Writer::new();
     members.encode(&mut bytes);
     files::replace(path, &bytes.finish()).map_err(io("could not write", path))
 }
 
+/// Reads a file that `write_members` wrote. The list is empty if the file is missing or damaged.
 pub(crate) fn read_members(path: &Path) -> Configuration {
     let bytes = std::fs::read(path).unwrap_or_default();
     Configuration::decode(&mut Reader::new(bytes.into())).unwrap_or_default()
 }
 
-/// Saves the height of the ledger durably. If a crash loses this, the previous height remains.
+/// Saves the height of the ledger. If a crash loses this, the previous height remains.
 pub(crate) fn save_last_height(root: &Path, height: Height) -> Result<(), NodeError> {
-    let path = root.join(IDENTITY_FOLDER).join(REACHED_FILE);
+    let path = root.join(IDENTITY_FOLDER).join(LAST_HEIGHT_FILE);
     files::replace(&path, format!("{height}\n").as_bytes()).map_err(io("could not write", &path))
 }
 
@@ -147,7 +156,7 @@ pub fn device(root: &Path) -> Option<DeviceId> {
 
 /// The last known height of the ledger of the device in `root`.
 pub fn last_height(root: &Path) -> Option<Height> {
-    let path = root.join(IDENTITY_FOLDER).join(REACHED_FILE);
+    let path = root.join(IDENTITY_FOLDER).join(LAST_HEIGHT_FILE);
     std::fs::read_to_string(path).ok()?.trim().parse().ok()
 }
 
@@ -186,9 +195,9 @@ fn mark(root: &Path, file: &str) -> Result<(), NodeError> {
     write_durably(&root.join(IDENTITY_FOLDER).join(file), "")
 }
 
-/// Saves durably that the ledger was rebuilt for another epoch.
+/// Saves durably that the ledger was rebuilt with another history.
 pub(crate) fn mark_new_history(root: &Path) -> Result<(), NodeError> {
-    mark(root, PARTED_FILE)
+    mark(root, NEW_HISTORY_FILE)
 }
 
 /// Saves durably that the edits of dropped blocks must be submitted again.
@@ -201,19 +210,19 @@ pub(crate) fn was_outvoted(root: &Path) -> bool {
     root.join(IDENTITY_FOLDER).join(OUTVOTED_FILE).exists()
 }
 
-/// Those edits were submitted again.
+/// Saves that the edits of dropped blocks were submitted again.
 pub(crate) fn clear_outvoted(root: &Path) -> Result<(), NodeError> {
     unmark(root, OUTVOTED_FILE)
 }
 
-/// Whether the ledger was rebuilt for another epoch and data derived from it was not rebuilt yet.
+/// Whether the ledger was rebuilt with another history, and the data derived from it was not rebuilt yet.
 pub(crate) fn has_new_history(root: &Path) -> bool {
-    root.join(IDENTITY_FOLDER).join(PARTED_FILE).exists()
+    root.join(IDENTITY_FOLDER).join(NEW_HISTORY_FILE).exists()
 }
 
-/// Data derived from the ledger was rebuilt.
+/// Saves that the data derived from the ledger was rebuilt.
 pub(crate) fn clear_new_history(root: &Path) -> Result<(), NodeError> {
-    unmark(root, PARTED_FILE)
+    unmark(root, NEW_HISTORY_FILE)
 }
 
 /// Whether this device is to get a vote as soon as it has caught up.
@@ -221,7 +230,7 @@ pub(crate) fn was_marked_candidate(root: &Path) -> bool {
     root.join(IDENTITY_FOLDER).join(CANDIDATE_FILE).exists()
 }
 
-/// This device has its vote. Later changes of its role by the household are kept.
+/// Saves that this device has its vote. It then no longer asks for one if a user makes it an observer.
 pub(crate) fn clear_candidate(root: &Path) -> Result<(), NodeError> {
     unmark(root, CANDIDATE_FILE)
 }
@@ -232,19 +241,19 @@ fn unmark(root: &Path, file: &str) -> Result<(), NodeError> {
     ignore_missing(files::remove_file(&path)).map_err(io("could not remove", &path))
 }
 
-/// Saves that users see the state at `height` here, although the ledger does not reach it yet. New
-/// edits are based on it. `None`: users see no such state.
+/// Saves that users see the state at `height` here, although the ledger does not reach it yet. New edits are based on
+/// it. `None`: users see no such state.
 ///
 /// # Errors
 /// If the file cannot be written.
 pub fn save_shown_height(root: &Path, height: Option<Height>) -> Result<(), NodeError> {
-    let path = root.join(IDENTITY_FOLDER).join(SEEN_FILE);
+    let path = root.join(IDENTITY_FOLDER).join(SHOWN_HEIGHT_FILE);
     write_durably(&path, format!("{}\n", height.unwrap_or(0)))
 }
 
-/// The height of the state that users see here, if it was received and is above the chain.
+/// The height that [`save_shown_height`] saved, or 0.
 pub(crate) fn shown_height(root: &Path) -> Height {
-    let path = root.join(IDENTITY_FOLDER).join(SEEN_FILE);
+    let path = root.join(IDENTITY_FOLDER).join(SHOWN_HEIGHT_FILE);
     let text = std::fs::read_to_string(path).unwrap_or_default();
     text.trim().parse().unwrap_or(0)
 }
@@ -263,7 +272,7 @@ pub(crate) fn save_last_heard(
     write_durably(&path, heard.iter().map(line).collect::<String>())
 }
 
-/// Reads that file. An unreadable line is ignored: counting starts again for that device.
+/// Reads what `save_last_heard` saved. An unreadable line is ignored, so counting starts again for that device.
 pub(crate) fn last_heard(root: &Path) -> BTreeMap<DeviceId, Heard> {
     let path = root.join(IDENTITY_FOLDER).join(HEARD_FILE);
     let text = std::fs::read_to_string(path).unwrap_or_default();
@@ -286,7 +295,7 @@ pub(crate) fn exists(root: &Path) -> bool {
     root.join(IDENTITY_FOLDER).join(FILE).exists()
 }
 
-/// Reads the key.
+/// Reads the device's key.
 pub(crate) fn load(root: &Path) -> Result<SigningKey, NodeError> {
     let path = root.join(IDENTITY_FOLDER).join(FILE);
     let text = std::fs::read_to_string(&path).map_err(io("could not read", &path))?;
@@ -300,9 +309,9 @@ pub(crate) fn load(root: &Path) -> Result<SigningKey, NodeError> {
     }
 }
 
-/// Saves this device's household durably, unless it is saved already.
+/// Saves a copy of the founding block durably, unless it is saved already.
 pub(crate) fn save_founding(root: &Path, block: &Block) -> Result<(), NodeError> {
-    if founding(root).is_ok_and(|kept| *kept == *block) {
+    if founding(root).is_ok_and(|saved| *saved == *block) {
         return Ok(());
     }
     let path = root.join(IDENTITY_FOLDER).join(FOUNDING_FILE);

@@ -1,9 +1,10 @@
-//! An invitation: everything that a new device needs to join, as one word that can be typed, pasted
-//! or photographed.
+//! The format of an invitation: everything that a new device needs to join, as one word that can be typed, pasted or
+//! photographed. The text is Bech32m, whose checksum detects typing errors.
 //!
-//! It contains the id of the inviting device, which is its public key, so the new device talks to
-//! no other. It also contains a secret that only these two know, so no other device can join with
-//! it. This module uses no network and no clock.
+//! An invitation contains the id of the inviting device, which follows from its public key, so the new device talks to
+//! no other. It also contains a secret that only these two know, so no other device can join with it.
+//!
+//! This module uses no network and no clock. `pairing` uses the invitations.
 
 use std::fmt;
 use std::net::{IpAddr, SocketAddr};
@@ -20,16 +21,16 @@ use sha2::{Digest, Sha256};
 const PREFIX: &str = "kinfolio";
 
 /// The version of the format.
-const FORM: u8 = 2;
+const FORMAT_VERSION: u8 = 2;
 
-/// Bytes before the addresses.
+/// The bytes before the addresses: version, role, admission, expiry, the inviter's id and the secret.
 const HEAD_BYTES: usize = 1 + 1 + 1 + 4 + 16 + 16;
 
-/// Maximum size. Its text must not be longer than the 1023 characters that the checksum covers.
+/// The most bytes of an invitation. Its text must not be longer than the 1023 characters that the checksum covers.
 const BYTES_MAX: usize = 620;
 
 /// The first byte of an address that is a DNS name. That of an IP address is its version.
-const NAME: u8 = b'n';
+const DNS_NAME_TAG: u8 = b'n';
 
 /// Number of check words that both sides show.
 const WORDS: usize = 3;
@@ -57,9 +58,9 @@ pub struct Invitation {
     pub addresses: Vec<Address>,
     /// The future role of the new device. A voter starts as an observer until it has caught up.
     pub role: Role,
-    /// What is required before it may join.
+    /// What is required before the new device may join.
     pub admission: Admission,
-    /// When it expires, in seconds since 1970, by the inviter's clock.
+    /// When the invitation expires, in seconds since 1970, by the inviter's clock.
     pub expires_s: u32,
     pub(crate) secret: Secret,
 }
@@ -67,16 +68,16 @@ pub struct Invitation {
 /// Why a text is not an invitation.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ParseInvitationError {
-    /// It starts differently.
+    /// The text does not start like an invitation.
     #[error("this is not an invitation: it must start with “{PREFIX}1”. Copy all of it")]
     Prefix,
     /// Characters are missing, superfluous or wrong.
     #[error("the invitation is damaged: characters are missing or wrong. Copy all of it again")]
     Damaged,
-    /// It has a format that only a newer version knows.
+    /// The invitation has a format that only a newer version knows.
     #[error("the invitation was created by a newer version of Kinfolio. Update this device")]
     Version,
-    /// It has a format that is no longer used.
+    /// The invitation has a format that is no longer used.
     #[error(
         "the invitation was created by an older version of Kinfolio. Update the device that invites, and invite again"
     )]
@@ -92,7 +93,7 @@ impl Invitation {
         }
     }
 
-    /// Its id, which does not reveal the secret.
+    /// The invitation's id. It is a hash of the secret, so it may be written into the ledger.
     pub fn id(&self) -> InvitationId {
         let hash = Sha256::new()
             .chain_update("kinfolio invitation v1\0")
@@ -102,9 +103,8 @@ impl Invitation {
         InvitationId(id)
     }
 
-    /// Proves to the inviter that `newcomer`, called `name`, has the invitation exactly as it was
-    /// given. The addresses are not covered: a device must prove its key anyway, and the way to it
-    /// may lead through somebody else's router.
+    /// Proves to the inviter that `newcomer`, called `name`, has the invitation exactly as it was given. The addresses
+    /// are not covered: a device must prove its key anyway, and the way to it may lead through somebody else's router.
     pub(crate) fn proof(&self, newcomer: DeviceId, name: &str) -> Proof {
         self.mac(newcomer, name).finalize().into_bytes().into()
     }
@@ -114,6 +114,7 @@ impl Invitation {
         self.mac(newcomer, name).verify_slice(proof).is_ok()
     }
 
+    /// The HMAC, keyed with the secret, of the invitation without its addresses and of the new device's id and name.
     #[expect(clippy::expect_used, reason = "HMAC takes keys of any length")]
     fn mac(&self, newcomer: DeviceId, name: &str) -> Hmac<Sha256> {
         let mut mac = Hmac::<Sha256>::new_from_slice(&self.secret.0).expect("any length is fine");
@@ -124,8 +125,8 @@ impl Invitation {
         mac
     }
 
-    /// A few words that both devices show. They are equal on both if and only if the two are
-    /// connected to each other with this invitation.
+    /// A few words that both devices show. They are equal on both if and only if the two are connected to each other
+    /// with this invitation.
     pub fn check_words(&self, newcomer: DeviceId) -> String {
         let hash = Sha256::new()
             .chain_update("kinfolio check words v1\0")
@@ -138,10 +139,10 @@ impl Invitation {
 
     fn encode(&self) -> Vec<u8> {
         let mut bytes = Vec::with_capacity(HEAD_BYTES + 7 * self.addresses.len());
-        bytes.push(FORM);
+        bytes.push(FORMAT_VERSION);
         bytes.push(match self.role {
             Role::Voter => 1,
-            // No invitation is ever for a bucket.
+            // No invitation is ever for the backup.
             Role::Observer | Role::Silent | Role::Bucket => 2,
         });
         bytes.push(match self.admission {
@@ -151,6 +152,8 @@ impl Invitation {
         bytes.extend(self.expires_s.to_be_bytes());
         bytes.extend(self.inviter.0);
         bytes.extend(self.secret.0);
+        debug_assert_eq!(bytes.len(), HEAD_BYTES, "the proof covers these bytes");
+        // An address that would make the text too long is left out.
         for address in self.addresses.iter().take(ADDRESSES_MAX) {
             let encoded = encode_address(address);
             if bytes.len() + encoded.len() <= BYTES_MAX {
@@ -163,8 +166,8 @@ impl Invitation {
     fn decode(bytes: &[u8]) -> Result<Self, ParseInvitationError> {
         let mut rest = bytes;
         match take::<1>(&mut rest)? {
-            [FORM] => {}
-            [form] if form < FORM => return Err(ParseInvitationError::Older),
+            [FORMAT_VERSION] => {}
+            [version] if version < FORMAT_VERSION => return Err(ParseInvitationError::Older),
             _ => return Err(ParseInvitationError::Version),
         }
         let role = match take::<1>(&mut rest)? {
@@ -206,6 +209,7 @@ pub(crate) fn words_of(hash: &[u8]) -> String {
     words.collect::<Vec<_>>().join("-")
 }
 
+/// An address as its tag (4, 6 or `DNS_NAME_TAG`), its host and its port.
 fn encode_address(address: &Address) -> Vec<u8> {
     let host = match address {
         Address::Ip(SocketAddr::V4(v4)) => [&[4][..], &v4.ip().octets()].concat(),
@@ -213,17 +217,18 @@ fn encode_address(address: &Address) -> Vec<u8> {
         Address::Name(name, _) => {
             let name = name.as_str().as_bytes();
             // A name has at most 253 bytes.
-            [&[NAME, name.len() as u8], name].concat()
+            [&[DNS_NAME_TAG, name.len() as u8], name].concat()
         }
     };
     [&host[..], &address.port().to_be_bytes()].concat()
 }
 
+/// Removes one address from the front of `rest`.
 fn decode_address(rest: &mut &[u8]) -> Result<Address, ParseInvitationError> {
     let ip: IpAddr = match take::<1>(rest)? {
         [4] => take::<4>(rest)?.into(),
         [6] => take::<16>(rest)?.into(),
-        [NAME] => {
+        [DNS_NAME_TAG] => {
             let [length] = take(rest)?;
             let name = rest.split_off(..usize::from(length));
             let name = name.and_then(|name| str::from_utf8(name).ok()?.parse().ok());
@@ -235,6 +240,7 @@ fn decode_address(rest: &mut &[u8]) -> Result<Address, ParseInvitationError> {
     Ok(SocketAddr::new(ip, u16::from_be_bytes(take(rest)?)).into())
 }
 
+/// Removes `N` bytes from the front of `rest`.
 fn take<const N: usize>(rest: &mut &[u8]) -> Result<[u8; N], ParseInvitationError> {
     let (taken, after) = rest
         .split_first_chunk()

@@ -1,8 +1,27 @@
-//! The ledger node of one device. One event loop owns the log, carries out what `consensus`
-//! requests, and acknowledges edits once they are decided.
+//! The ledger of one device. A node signs the device's edits, agrees with the household's other devices on their order,
+//! and stores the resulting chain of blocks. It does not know what an edit means, or what a photo is.
 //!
-//! The node does not know what an edit means, or what a photo is. To follow the chain, watch the
-//! tip and read the blocks.
+//! The rest of Kinfolio holds a [`Node`]. It submits edits as opaque bytes, and follows the chain by watching the tip
+//! and reading the blocks. Inside, the work is divided like this:
+//!
+//! - [`engine`] makes all decisions, as a state machine without threads, sockets or clocks.
+//! - `event_loop` runs the engine on its own thread, and connects it to the disk, to `network` and to `voting`.
+//! - `published` holds the state that other threads can read without asking the event loop.
+//! - `founding`, `pairing` and `restoring` create a device's ledger. `opening` opens it, and `heal` rebuilds it.
+//!
+//! `consensus/PROTOCOL.md` specifies the protocol. Comments here cite its invariants by letter, as in "invariant D".
+//!
+//! # Words
+//!
+//! Some public names are older than the glossary in `docs/internals`:
+//!
+//! - `bucket`, as in [`new_bucket`], [`Role::Bucket`] and [`Node::bucket_voter`], means the household's backup in its
+//!   role as a voter. The backup may be a folder as well as a cloud.
+//! - A `Link` is a connection between two devices.
+//! - `life` is the counter of an incarnation, which is one run of a node.
+//!
+//! A *peer* is another device of the household. It is *within reach* while a connection to it is open. The *open
+//! height* is the height above the tip, on which the voters are deciding.
 
 mod bundling;
 mod contacts;

@@ -1,5 +1,9 @@
-//! Edits that are signed and numbered but not decided yet: those of this device, those that it carries, and those
-//! that other devices have gossiped. Batches that are in the pending log are not kept in memory.
+//! The engine's set of batches that are signed but not decided yet. Blocks and gossip are filled from it, and a batch
+//! leaves it when a decided block has its edits.
+//!
+//! A batch is here in one of three forms (`Body`): *gossip* from a peer, *fresh* from this device and only in memory,
+//! or *stored* in the pending log. Of a stored batch, usually only the summary is in memory, so months of pending edits
+//! take little room.
 
 mod order;
 mod receipt;
@@ -21,17 +25,22 @@ pub use receipt::{EditState, Receipt, Ticket};
 /// Most bytes of one device's edits that are only in memory. Gossip above it is dropped and comes again later.
 const MEMORY_BYTES_MAX: usize = 16 << 20;
 
-/// The waiting batches by author, in the order of their numbers. An adopted copy has the place of its original.
+/// The waiting batches. An adopted copy is filed under the ids of its original.
 #[derive(Debug)]
 pub(crate) struct Mempool {
     me: DeviceId,
+    /// The batches by author, and then by the sequence number of their first edit. The fields below are indexes and
+    /// totals of this map, which `insert` and `remove` keep up to date.
     waiting: BTreeMap<Owner, BTreeMap<u64, Entry>>,
     /// The batches that this device has signed and that are not on its disk.
     fresh: BTreeSet<EditId>,
     /// The batches that change the members, without carried ones.
     changes: BTreeSet<EditId>,
+    /// For each device, the bytes of its batches that are only in memory.
     memory_bytes: BTreeMap<DeviceId, usize>,
+    /// The number of stored batches.
     stored: usize,
+    /// The number of this device's edits.
     own_edits: u64,
 }
 
@@ -39,21 +48,24 @@ pub(crate) struct Mempool {
 #[derive(Debug)]
 pub(crate) struct Entry {
     pub(crate) summary: Summary,
+    /// When the batch entered the mempool.
     since: Micros,
     body: Body,
 }
 
+/// Where a waiting batch is kept.
 #[derive(Debug)]
 enum Body {
-    /// Another device is responsible for it.
+    /// A peer has sent the batch, and stays responsible for it.
     Gossip(Box<Batch>),
-    /// This device has just signed it, for these callers.
+    /// This device has signed the batch, and has not stored it yet. The claims are the callers that wait for it.
     Fresh(Box<Batch>, Vec<Claim>),
-    /// It is in the pending log. A change of the members also stays in memory, where it can be revised.
+    /// The batch is in the pending log. A change of the members that is not carried also stays in memory, where it can
+    /// be revised.
     Stored(Arc<StoredBatch>, Option<Box<Batch>>),
 }
 
-/// A gap in the numbers of edits: the start, and the end (exclusive).
+/// The missing sequence numbers `from..to` in the edits of one incarnation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Gap {
     pub(crate) author: Owner,
@@ -72,6 +84,7 @@ impl Entry {
         }
     }
 
+    /// The batch, if it can be had without reading the disk.
     pub(crate) fn in_memory(&self) -> Option<&Batch> {
         match &self.body {
             Body::Gossip(batch) | Body::Fresh(batch, _) => Some(batch),
@@ -92,15 +105,17 @@ impl Entry {
         !matches!(self.body, Body::Gossip(_))
     }
 
+    /// Whether the batch came from a bundle.
     pub(crate) fn is_carried(&self) -> bool {
         self.stored().is_some_and(|stored| stored.is_carried)
     }
 
-    /// Whether `device` wrote it and has to deliver it unchanged.
+    /// Whether `device` wrote the batch and has to deliver it unchanged.
     pub(crate) fn is_original_of(&self, device: DeviceId) -> bool {
         self.device() == device && !self.is_carried() && !self.summary.is_copy
     }
 
+    /// The batch's author. For an adopted copy, this is the author of the original.
     pub(crate) fn device(&self) -> DeviceId {
         self.summary.range.author.device
     }
@@ -126,7 +141,8 @@ impl Mempool {
         }
     }
 
-    /// Adds a batch that was just signed or gossiped, unless it is known. Returns false if there is no room.
+    /// Adds a batch that was just signed or gossiped, unless its first edit is here already. Returns false if gossip is
+    /// dropped for lack of room.
     pub(crate) fn push(&mut self, now: Micros, batch: Batch, claims: Vec<Claim>) -> bool {
         let summary = Summary::of(&batch);
         if self.get(summary.range.first()).is_some() {
@@ -145,7 +161,8 @@ impl Mempool {
         true
     }
 
-    /// Adds a batch from the pending log, in place of the one in memory. Returns the callers who waited for that.
+    /// Adds a batch from the pending log, in place of the one in memory. Returns the receipts for the callers who
+    /// waited for that batch.
     pub(crate) fn push_stored(
         &mut self,
         now: Micros,
@@ -153,7 +170,9 @@ impl Mempool {
     ) -> Result<Vec<(Ticket, Receipt)>, StoreError> {
         let summary = stored.summary.clone();
         let first = summary.range.first();
-        // An original has everything that its copy has, and one that is not carried is never adopted instead.
+        // Some entries must not be replaced. A copy does not replace a batch for which this device is responsible,
+        // because an original has everything that its copy has. A carried batch does not replace a stored original,
+        // because only carried batches may be adopted instead of delivered.
         let is_better = |known: &Entry| {
             if summary.is_copy {
                 known.is_assigned()
@@ -166,14 +185,14 @@ impl Mempool {
         }
         let batch = (summary.changes_members && !stored.is_carried).then(|| stored.read());
         let body = Body::Stored(stored, batch.transpose()?.map(Box::new));
-        let before = self.remove(first);
-        let since = before.as_ref().map_or(now, |before| before.since);
+        let replaced = self.remove(first);
+        let since = replaced.as_ref().map_or(now, |replaced| replaced.since);
         self.insert(Entry {
             summary,
             since,
             body,
         });
-        let claims = before.as_ref().map_or(&[][..], Entry::claims);
+        let claims = replaced.as_ref().map_or(&[][..], Entry::claims);
         Ok(receipts(first.author(), claims, (EditState::Pending, None)).collect())
     }
 
@@ -223,6 +242,7 @@ impl Mempool {
             .get(&edit.author())?
             .range(..=edit.seq)
             .next_back()?;
+        // The second condition finds a batch whose range is empty.
         (edit.seq < entry.summary.range.end || edit.seq == entry.summary.range.start)
             .then_some(entry)
     }
@@ -259,16 +279,17 @@ impl Mempool {
         self.changes.iter().any(|first| first.device == self.me)
     }
 
-    /// Replaces each batch that changes the members by another one with the same id, or removes it.
-    pub(crate) fn review(&mut self, judge: impl Fn(Batch) -> Option<Batch>) {
+    /// Passes each batch that changes the members to `revise`, which returns a replacement with the same id, or `None`
+    /// to remove the batch.
+    pub(crate) fn review(&mut self, revise: impl Fn(Batch) -> Option<Batch>) {
         for first in self.changes.clone() {
             if let Some(mut entry) = self.remove(first)
                 && let Body::Gossip(batch) | Body::Fresh(batch, _) | Body::Stored(_, Some(batch)) =
                     &mut entry.body
-                && let Some(judged) = judge(Batch::clone(batch))
+                && let Some(revised) = revise(Batch::clone(batch))
             {
-                entry.summary = Summary::of(&judged);
-                **batch = judged;
+                entry.summary = Summary::of(&revised);
+                **batch = revised;
                 self.insert(entry);
             }
         }
@@ -286,7 +307,7 @@ impl Mempool {
         }
     }
 
-    /// Whether too many edits of a device are only in memory.
+    /// Whether the edits of `device` that are only in memory have reached `MEMORY_BYTES_MAX`.
     pub(crate) fn is_full(&self, device: DeviceId) -> bool {
         self.memory_bytes
             .get(&device)
@@ -329,7 +350,7 @@ impl Mempool {
     }
 
     /// A gap in the edits of an earlier incarnation of this device, between the chain and the waiting edits. Edits
-    /// after the gap can never enter the chain.
+    /// after the gap cannot enter the chain until it is filled.
     pub(crate) fn gap(&self, chain: &ChainState) -> Option<Gap> {
         self.heads()
             .filter(|entry| entry.is_original_of(self.me))
@@ -341,14 +362,15 @@ impl Mempool {
             })
     }
 
-    /// Removes what `block` has settled. Returns the callers to notify that their edits are in it, with the outcome.
+    /// Removes the batches that `block` has settled. `chain` must include the block. Returns the receipts for the
+    /// callers who waited for those batches.
     pub(crate) fn settle(
         &mut self,
         block: &Block,
         chain: &ChainState,
-        judged: &TaskOutcomes,
+        task_outcomes: &TaskOutcomes,
     ) -> Vec<(Ticket, Receipt)> {
-        let mut told = Vec::new();
+        let mut answers = Vec::new();
         for batch in block.batches() {
             let range = Summary::of(batch).range;
             let batches = self.waiting.get(&range.author).into_iter();
@@ -358,13 +380,13 @@ impl Mempool {
                 .map(|(_, entry)| entry.summary.range.first())
                 .collect();
             for entry in settled.into_iter().filter_map(|first| self.remove(first)) {
-                let how = (EditState::Committed, Some((block.height(), block.hash())));
-                told.extend(receipts(range.author, entry.claims(), how));
+                let decided = (EditState::Committed, Some((block.height(), block.hash())));
+                answers.extend(receipts(range.author, entry.claims(), decided));
             }
         }
-        for (_, receipt) in &mut told {
-            receipt.judgement = judged.get(&receipt.first).copied();
+        for (_, receipt) in &mut answers {
+            receipt.judgement = task_outcomes.get(&receipt.first).copied();
         }
-        told
+        answers
     }
 }

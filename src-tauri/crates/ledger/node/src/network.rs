@@ -1,5 +1,9 @@
-//! The links to the other devices, as the event loop uses them: which devices may connect, and
-//! which are dialled at which address.
+//! The event loop's connections to the other devices. `Network` listens, keeps dialling every member whose address is
+//! known, and turns what arrives into events for the engine. The crate `transport` does the TLS and gRPC, and calls a
+//! connection a `Link`.
+//!
+//! Two kinds of messages are handled here and not by the engine: addresses (`contacts`), and each device's condition,
+//! such as its free disk space and its clock (`conditions`).
 
 mod admission;
 mod clocks;
@@ -38,10 +42,10 @@ use options::{EntryQueue, ListenerContext};
 /// Maximum number of events that wait for the loop before the readers pause.
 const EVENTS_MAX: usize = 4096;
 
-/// How often rejected strangers are logged.
-const TELL_AGAIN: Duration = Duration::from_secs(1);
+/// The shortest time between two log lines about rejected incoming connections.
+const LOG_EVERY: Duration = Duration::from_secs(1);
 
-/// How often this device searches while a member is missing.
+/// How often this device announces itself by broadcast while a member is not connected.
 const SEARCH_EVERY: Duration = Duration::from_secs(10);
 
 /// Entries sent by a program, and the channel for the answers.
@@ -63,30 +67,37 @@ async fn until(moment: Option<Instant>) {
     }
 }
 
-/// The links and their events.
+/// The listener, the dialers and the open connections of a node.
 pub(crate) struct Network {
     me: DeviceId,
     links: Links,
     events: mpsc::Receiver<LinkEvent>,
     entries: mpsc::UnboundedReceiver<IncomingEntries>,
+    /// Who may connect. The listener reads this at each connection.
     known: Arc<RwLock<KnownDevices>>,
+    /// The members as `admit` last set them.
     admitted: Configuration,
     contacts: Contacts,
     conditions: Conditions,
     /// How far wrong clocks are ahead, in milliseconds.
     clocks_off: BTreeMap<DeviceId, i64>,
-    /// When a stranger was last logged.
-    told_at: Option<Instant>,
+    /// When a rejected incoming connection was last logged.
+    logged_at: Option<Instant>,
     /// `None` if no other device may be contacted.
-    frame: Option<ListenerContext>,
+    context: Option<ListenerContext>,
+    /// The task that keeps dialling each member, with the addresses that it tries.
     dialers: BTreeMap<DeviceId, (Vec<Address>, Dialer)>,
+    /// The listener's address, and the guard that stops the listener when it is dropped.
     listening: Option<(SocketAddr, DropGuard)>,
     advertised: Vec<Address>,
     discovery: Discovery,
     /// When to search next. `None` while no member is missing.
     search_at: Option<Instant>,
+    /// The addresses that a person has entered.
     entered: watch::Receiver<BTreeMap<DeviceId, Address>>,
+    /// Whether copying is paused, and how much is left.
     traffic: watch::Receiver<TrafficState>,
+    /// Changes when the machine wakes from sleep.
     wakings: watch::Receiver<()>,
 }
 
@@ -101,7 +112,7 @@ impl Network {
         pairing_listener: PairingListener,
         published: &Published,
     ) -> Result<Self, NodeError> {
-        let (news, events) = mpsc::channel(EVENTS_MAX);
+        let (event_sender, events) = mpsc::channel(EVENTS_MAX);
         let (queue, entries) = mpsc::unbounded_channel();
         let members = configuration.members().map(|member| member.id).collect();
         let banned = options.as_ref().map(|options| options.banned.clone());
@@ -111,11 +122,12 @@ impl Network {
             banned: banned.unwrap_or_default(),
         }));
         let mut listener = None;
-        let mut given = Vec::new();
+        let mut configured = Vec::new();
         let mut advertised = Vec::new();
-        let mut frame = None;
+        let mut context = None;
         if let Some(options) = options {
-            (listener, given, advertised) = (options.listener, options.peers, options.advertised);
+            (listener, configured, advertised) =
+                (options.listener, options.peers, options.advertised);
             let identity = Arc::new(Identity::new(key)?);
             let files = options.files.map(|files| {
                 let files = FileConnections::new(
@@ -127,9 +139,9 @@ impl Network {
                 published.files.get_or_init(|| Arc::downgrade(&files));
                 files
             });
-            frame = Some(ListenerContext {
+            context = Some(ListenerContext {
                 identity,
-                news,
+                event_sender,
                 entries: Arc::new(EntryQueue(queue)),
                 files,
                 token: options.token,
@@ -143,11 +155,11 @@ impl Network {
             entries,
             known,
             admitted: configuration.clone(),
-            contacts: Contacts::read(root, given),
+            contacts: Contacts::read(root, configured),
             conditions: Conditions::default(),
             clocks_off: BTreeMap::new(),
-            told_at: None,
-            frame,
+            logged_at: None,
+            context,
             dialers: BTreeMap::new(),
             listening: None,
             advertised,
@@ -166,8 +178,8 @@ impl Network {
 
     /// Listens for the other devices, unless it does already.
     pub(crate) fn listen(&mut self, root: &Path, listener: TcpListener) -> Result<(), NodeError> {
-        if let (Some(frame), None) = (&self.frame, &self.listening) {
-            let (local, guard) = frame.listen(root, listener, &self.known)?;
+        if let (Some(context), None) = (&self.context, &self.listening) {
+            let (local, guard) = context.listen(root, listener, &self.known)?;
             self.listening = Some((local, guard));
             self.discovery = Discovery::start(self.me, local);
             self.introduce();
@@ -176,17 +188,20 @@ impl Network {
         Ok(())
     }
 
-    /// The next event of the links or, if `entries` is set, the next entries of a program. Never
-    /// returns without network options.
-    pub(crate) async fn next(&mut self, entries: bool) -> NetworkEvent {
+    /// Waits for the next event, and meanwhile does the network's own timed work. Entries of programs are taken only if
+    /// `takes_entries` is set.
+    pub(crate) async fn next(&mut self, takes_entries: bool) -> NetworkEvent {
         loop {
             let due = self.conditions.due();
             let is_member = |device| self.admitted.member(device).is_some();
+            // The arms with `break` may have changed whom to dial, or where.
             tokio::select! {
                 biased;
                 Some(event) = self.events.recv() => return NetworkEvent::Link(event),
-                Some(brought) = self.entries.recv(), if entries => return NetworkEvent::IncomingEntries(brought),
-                contact = self.discovery.next(is_member) => break self.find(&contact),
+                Some(incoming) = self.entries.recv(), if takes_entries => {
+                    return NetworkEvent::IncomingEntries(incoming);
+                }
+                contact = self.discovery.next(is_member) => break self.add_discovered(&contact),
                 Ok(()) = self.entered.changed() => break self.contacts.entered.clone_from(&self.entered.borrow()),
                 Ok(()) = self.traffic.changed() => self.conditions.set_traffic(*self.traffic.borrow()),
                 Ok(()) = self.wakings.changed() => break self.search_after_sleep(),
@@ -198,6 +213,7 @@ impl Network {
         NetworkEvent::Addresses
     }
 
+    /// Looks for missing members by broadcast. `dial` schedules the next search if one is still missing.
     fn search(&mut self) {
         self.search_at = None;
         if let Some(local) = self.listens_at() {
@@ -205,27 +221,30 @@ impl Network {
         }
     }
 
-    /// The others have given up their links during the sleep, which this device would notice only after a timeout.
+    /// Dials all members again after the machine has slept. The peers have given up their connections in the meantime,
+    /// which this device would notice only after a timeout.
     fn search_after_sleep(&mut self) {
         self.dialers.clear();
         self.search();
     }
 
-    /// An event of the links that is already there.
+    /// The next event of a connection, if one is queued.
     pub(crate) fn try_event(&mut self) -> Option<LinkEvent> {
         self.events.try_recv().ok()
     }
 
-    /// Entries of a program that are already there.
+    /// The next entries of a program, if any are queued.
     pub(crate) fn try_next_entry(&mut self) -> Option<IncomingEntries> {
         self.entries.try_recv().ok()
     }
 
-    /// The meaning of a link event for the ledger. Every new link gets a hello, because the device
-    /// at its other end may be a new incarnation.
+    /// Handles the event of a connection, and returns what it means for the engine, if anything.
+    ///
+    /// Every new connection becomes an `Event::Up`, even to a device that is connected already, because its other end
+    /// may be a new incarnation that needs a hello.
     pub(crate) fn translate(&mut self, event: LinkEvent) -> Option<Event> {
         match event {
-            // These were on their way when the device was banned.
+            // These events were on their way when the device was banned.
             LinkEvent::Up { device, .. } | LinkEvent::Received { device, .. }
                 if self.is_banned(device) =>
             {
@@ -233,7 +252,11 @@ impl Network {
             }
             LinkEvent::Up { device, link } => {
                 tracing::info!(%device, "a device is within reach");
-                if let Some(files) = self.frame.as_ref().and_then(|frame| frame.files.as_ref()) {
+                if let Some(files) = self
+                    .context
+                    .as_ref()
+                    .and_then(|context| context.files.as_ref())
+                {
                     files.add_link(&link);
                 }
                 self.links.up(link);
@@ -245,7 +268,7 @@ impl Network {
                 device,
                 message: PeerMessage::Contacts(contacts),
             } => {
-                self.hear(device, contacts);
+                self.add_reported(device, contacts);
                 None
             }
             LinkEvent::Received {
@@ -253,7 +276,7 @@ impl Network {
                 message: PeerMessage::Condition(condition),
             } => {
                 let voters = condition.misses.clone();
-                self.conditions.hear(device, condition);
+                self.conditions.note_report(device, condition);
                 self.compare_clocks();
                 Some(Event::Misses { device, voters })
             }
@@ -270,6 +293,7 @@ impl Network {
                 link_id,
                 reason,
             } => {
+                // A device can have several connections. It is gone when the last one is down.
                 let gone = self.links.down(device, link_id);
                 tracing::info!(%device, %reason, gone, "a link is down");
                 self.dial();
@@ -286,29 +310,30 @@ impl Network {
                 addr,
                 reason,
             } => {
-                let came_here = !matches!(reason, RejectReason::Dial(_));
-                if came_here && !self.may_log() {
+                let is_incoming = !matches!(reason, RejectReason::Dial(_));
+                if is_incoming && !self.may_log() {
                     return Some(Event::Rejected);
                 }
                 tracing::warn!(?device, %addr, %reason, "a link could not be made");
-                came_here.then_some(Event::Rejected)
+                is_incoming.then_some(Event::Rejected)
             }
         }
     }
 
-    /// Whether a rejected stranger may be logged. Not every one is, if there are many.
+    /// Whether a rejected incoming connection may be logged now. Strangers must not be able to flood the log.
     fn may_log(&mut self) -> bool {
-        let quiet = self.told_at.is_none_or(|at| at.elapsed() >= TELL_AGAIN);
-        if quiet {
-            self.told_at = Some(Instant::now());
+        let is_due = self.logged_at.is_none_or(|at| at.elapsed() >= LOG_EVERY);
+        if is_due {
+            self.logged_at = Some(Instant::now());
         }
-        quiet
+        is_due
     }
 
     /// Sends a message. If that is not possible, the message is lost, as any message may be.
     pub(crate) fn send(&self, device: DeviceId, message: &PeerMessage) {
         let sent = match message {
-            // This shows a process whose folder was copied that a later one uses its key.
+            // A hello goes over all connections. If two processes use the device's key, the earlier one thus learns of
+            // the later one.
             PeerMessage::Hello(_) => self.links.send_on_all(device, message),
             _ => self.links.send(device, message),
         };
@@ -318,46 +343,51 @@ impl Network {
     }
 
     /// Adds addresses that a device reported.
-    fn hear(&mut self, from: DeviceId, mut contacts: Vec<Contact>) {
+    fn add_reported(&mut self, from: DeviceId, mut contacts: Vec<Contact>) {
         contacts.retain(|contact| contact.device != self.me);
-        if !self.contacts.hear(from, contacts) {
+        if !self.contacts.add_reported(from, contacts) {
             return;
         }
         // Two devices that both have new addresses find each other through a third that has not.
         self.introduce();
-        if let Err(error) = self.contacts.keep() {
+        if let Err(error) = self.contacts.save() {
             tracing::warn!(%error, "could not save the addresses of the other devices");
         }
         self.dial();
     }
 
     /// Adds an address that was found on the network. Strangers are ignored.
-    fn find(&mut self, contact: &Contact) {
+    fn add_discovered(&mut self, contact: &Contact) {
         let is_other = contact.device != self.me;
         let is_member = self.admitted.member(contact.device).is_some();
-        if is_other && is_member && self.contacts.find(contact) {
+        if is_other && is_member && self.contacts.add_discovered(contact) {
             tracing::info!(device = %contact.device, "a device was found on the network");
         }
     }
 
-    /// Keeps a link to each member with a known address, and to no other device. A device that is
-    /// within reach is not dialled again when its address changes.
+    /// Keeps a dialer running for each member with a known address, and for no other device. A device that is connected
+    /// is not dialled again when its address changes.
     fn dial(&mut self) {
-        let Some(frame) = &self.frame else {
+        let Some(context) = &self.context else {
             return;
         };
         let is_wanted = |device| device != self.me && self.known.read().may_connect(device);
         self.dialers.retain(|&device, _| is_wanted(device));
         let up: BTreeSet<_> = self.links.devices().collect();
-        // Every PC has the same loopback address, and this one may have got another's old address.
+        // This device's own addresses are never dialled. Every PC has the same loopback address, and this PC may have
+        // got a peer's old address.
         let own = self
             .listens_at()
             .map(|local| reachable_at(local, &[]))
             .unwrap_or_default();
-        for member in self.admitted.members().filter(|one| is_wanted(one.id)) {
+        for member in self
+            .admitted
+            .members()
+            .filter(|member| is_wanted(member.id))
+        {
             let mut addresses = self.contacts.addresses(member.id);
             addresses.retain(|address| !own.contains(address));
-            if let Some(files) = &frame.files {
+            if let Some(files) = &context.files {
                 files.set_addresses(member.id, addresses.clone());
             }
             if member.role != Role::Bucket && !up.contains(&member.id) {
@@ -365,17 +395,18 @@ impl Network {
                     .get_or_insert_with(|| Instant::now() + SEARCH_EVERY);
             }
             let dialled = self.dialers.get(&member.id);
-            let stays = dialled.is_some_and(|(at, _)| *at == addresses || up.contains(&member.id));
-            if !stays && !addresses.is_empty() {
-                let dialer = frame.dial(member.id, addresses.clone());
+            let keeps_dialer = dialled
+                .is_some_and(|(dialled_at, _)| *dialled_at == addresses || up.contains(&member.id));
+            if !keeps_dialer && !addresses.is_empty() {
+                let dialer = context.dial(member.id, addresses.clone());
                 self.dialers.insert(member.id, (addresses, dialer));
-            } else if !stays {
+            } else if !keeps_dialer {
                 self.dialers.remove(&member.id);
             }
         }
     }
 
-    /// Sends this device's addresses to everyone within reach.
+    /// Sends all known addresses to every connected peer.
     fn introduce(&self) {
         let introduction = self.introduction();
         for device in self.links.devices() {
@@ -383,6 +414,7 @@ impl Network {
         }
     }
 
+    /// The message with the addresses of this device and of all other members.
     fn introduction(&self) -> PeerMessage {
         let own = self.listens_at().map(|local| Contact {
             device: self.me,
@@ -401,10 +433,10 @@ impl Network {
         self.conditions.set_disk_space(free_bytes, disk_full);
     }
 
-    /// Finds wrong clocks, and logs each one once.
+    /// Updates which devices have a wrong clock, and logs each one when its clock becomes wrong.
     fn compare_clocks(&mut self) {
         let others = self.conditions.ahead(self.links.devices());
-        let off = clocks::off(self.me, &others);
+        let off = clocks::wrong_clocks(self.me, &others);
         for (device, ahead_ms) in &off {
             if !self.clocks_off.contains_key(device) {
                 let name = self.admitted.member(*device).map(|member| &member.name);
@@ -426,12 +458,13 @@ impl Network {
         self.conditions.set_missing_voters(voters);
     }
 
+    /// Sends this device's condition to every connected peer.
     fn send_condition(&mut self) {
         let condition = PeerMessage::Condition(self.conditions.own());
         for device in self.links.devices() {
             self.send(device, &condition);
         }
-        self.conditions.is_told();
+        self.conditions.mark_sent();
     }
 
     /// The condition of each other device, as it reported it.
@@ -450,28 +483,28 @@ impl Network {
         self.listening.as_ref().map(|(local, _)| *local)
     }
 
-    /// The addresses of that listener besides those of this machine.
+    /// The configured addresses of the listener besides those of this machine, such as a router's.
     pub(crate) fn advertised(&self) -> &[Address] {
         &self.advertised
     }
 
-    /// Whether this device can listen or dial.
-    pub(crate) fn meets(&self) -> bool {
+    /// Whether this device listens or dials, so that it may reach a peer.
+    pub(crate) fn can_reach_peers(&self) -> bool {
         self.listening.is_some() || !self.dialers.is_empty()
     }
 
-    /// Closes everything for good: another process uses this device's key, and a message for one of
-    /// the two does not reach the other.
+    /// Leaves the network for good, because another process uses this device's key. A message for one of the two would
+    /// not reach the other.
     pub(crate) fn withdraw(&mut self) {
-        self.frame = None;
+        self.context = None;
         self.discovery = Discovery::default();
         self.listening = None;
         self.dialers.clear();
         self.close_links();
     }
 
-    /// Closes all current links. New ones are made, and the devices at their other ends wait for a
-    /// hello.
+    /// Closes all open connections. New ones are made, but the peers do not count this device as within reach before it
+    /// sends a hello.
     pub(crate) fn close_links(&mut self) {
         let up: Vec<_> = self.links.devices().collect();
         for device in up {

@@ -1,4 +1,8 @@
-//! The handle to the ledger for all other code.
+//! [`Node`], the handle through which all other code uses the ledger.
+//!
+//! Opening a node starts its event loop on a new thread. A method that changes something sends a `Request` to that loop
+//! and waits for the answer. A method that only reads, such as [`Node::tip`] or [`Node::block`], uses the state that
+//! the loop has published. The submodules add the methods for one topic each.
 
 use std::path::Path;
 use std::sync::atomic::AtomicBool;
@@ -25,7 +29,7 @@ use crate::opening;
 use crate::pairing::{Invitations, PairingListener};
 use crate::proofs::EditName;
 use crate::published::{Published, Status, Tip};
-use crate::voting::{BucketChannel, BucketEvent};
+use crate::voting::{BackupChannel, BackupEvent};
 
 mod epoch;
 mod files;
@@ -46,7 +50,7 @@ const REQUESTS_MAX: usize = 4096;
 pub struct Node {
     /// The library's folder.
     root: Arc<Path>,
-    /// Whether this device was restored. It then belongs to the household only after its first
+    /// Whether this device was restored from the backup and has not written yet. It becomes a member with its first
     /// write.
     is_restored: Arc<AtomicBool>,
     /// Gives permission for that first write.
@@ -54,16 +58,16 @@ pub struct Node {
     /// Held by the write that starts the epoch of a restored device.
     first_write: Arc<tokio::sync::Mutex<()>>,
     requests: mpsc::Sender<Request>,
-    /// Sends the events of the bucket to the event loop.
-    pub(crate) words: mpsc::UnboundedSender<BucketEvent>,
+    /// Sends the events of the backup to the event loop.
+    pub(crate) backup_events: mpsc::UnboundedSender<BackupEvent>,
     pub(crate) published: Arc<Published>,
     invitations: Arc<Invitations>,
     entry_token: Option<crate::EntryToken>,
 }
 
 impl Node {
-    /// Opens the ledger in the library `root` and starts its event loop. Nothing is written before
-    /// the first edit, except what a crash left undecided. No other device is contacted.
+    /// Opens the ledger in the library `root` and starts its event loop. Nothing is written before the first edit,
+    /// except what a crash left undecided. No other device is contacted.
     ///
     /// # Errors
     /// If there is no ledger, it is damaged, or this device is not a member.
@@ -71,8 +75,8 @@ impl Node {
         Self::open_at(root, None, None)
     }
 
-    /// Like [`Node::open`], and also records in `folder_marks` which folder of a device ran last. A
-    /// folder that was restored from a backup, copied or moved does not vote. If nothing is written
+    /// Like [`Node::open`], and also checks with the marks in `folder_marks` that this is the device's folder that ran
+    /// last. A folder that was put back from an earlier time, copied or moved does not vote. If nothing is written
     /// before the node is closed, this detection is repeated at the next opening.
     ///
     /// # Errors
@@ -84,9 +88,9 @@ impl Node {
         Self::open_at(root, None, folder_marks)
     }
 
-    /// Like [`Node::open`], and also connects to the other devices of the household. A ledger that
-    /// is damaged or differs from theirs is rebuilt from its readable parts and from their blocks;
-    /// the old one is kept beside it. During that this device does not vote.
+    /// Like [`Node::open`], and also connects to the other devices of the household. A ledger that is damaged or
+    /// differs from theirs is rebuilt from its readable parts and from their blocks, and the old one is kept beside it.
+    /// This device does not vote while its lost votes could matter.
     ///
     /// # Errors
     /// As [`Node::open`], if no device can help to repair the ledger.
@@ -114,11 +118,11 @@ impl Node {
         }
         // A removed device keeps showing the household as it was before the removal.
         let me = engine.me().device;
-        let before = identity::members(root);
+        let saved_members = identity::members(root);
         let device = engine
             .trusted_devices()
             .member(me)
-            .or_else(|| before.member(me));
+            .or_else(|| saved_members.member(me));
         let Some(device) = device.cloned() else {
             return Err(NodeError::Stranger {
                 household: engine.state().household().to_owned(),
@@ -126,17 +130,17 @@ impl Node {
         };
         let reader = engine.store().reader();
         let published = Arc::new(Published::of(&engine, device, reader));
-        published.set_cut_at_fork(identity::has_new_history(root));
+        published.set_new_history(identity::has_new_history(root));
         let key = identity::load(root)?;
         let (sender, requests) = mpsc::channel(REQUESTS_MAX);
-        let (words, bucket_channel) = BucketChannel::new();
+        let (backup_events, backup_channel) = BackupChannel::new();
         let node = Self {
             root: root.into(),
             is_restored: Arc::new(AtomicBool::new(identity::is_restored(root))),
             first_write: Arc::default(),
             permission: Arc::default(),
             requests: sender,
-            words,
+            backup_events,
             published: Arc::clone(&published),
             invitations: Arc::default(),
             entry_token: options.as_ref().and_then(|options| options.token.clone()),
@@ -150,7 +154,7 @@ impl Node {
         let thread = Dedicated::new("ledger").map_err(failed)?;
         let network = {
             // Tasks of the network run on the event loop's thread.
-            let _on_it = thread.enter();
+            let _entered = thread.enter();
             let pairing_listener = PairingListener::of(&node, &node.invitations);
             let removed = engine.state().removed().collect();
             Network::open(
@@ -163,13 +167,13 @@ impl Node {
                 &published,
             )?
         };
-        published.show_contacts(&network);
+        published.publish_contacts(&network);
         let path = root.clone();
-        let callers = (requests, bucket_channel);
+        let channels = (requests, backup_channel);
         let members_file = folder_marks.map(|folder| folder_marks::members_file(folder, me));
-        let event_loop = EventLoop::new(path, engine, callers, network, published, began);
+        let event_loop = EventLoop::new(path, engine, channels, network, published, began);
         event_loop
-            .noting_members(members_file)
+            .with_members_file(members_file)
             .start(thread)
             .map_err(failed)?;
         Ok(node)
@@ -177,13 +181,13 @@ impl Node {
 
     /// Appends edits together: either all of them enter one block, or none does.
     ///
-    /// Returns when a quorum has stored them durably. After a second without a quorum it returns
-    /// when this device has stored them durably as pending. It does not wait for a quorum that is out
-    /// of reach and has already left earlier edits pending.
+    /// Returns when a quorum has stored the edits durably. If that takes more than a second, it returns when this
+    /// device has stored them durably as pending. It does not wait that second if the quorum is out of reach and
+    /// earlier edits are still pending.
     ///
     /// # Errors
-    /// If the batch is empty or too large (a payload at most 1 MiB, all at most 4 MiB), or the
-    /// ledger cannot be written. The edits were then not acknowledged.
+    /// If the batch is empty or too large (a payload at most 1 MiB, all at most 4 MiB), or the ledger cannot be
+    /// written. The edits were then not acknowledged.
     pub async fn submit(&self, payloads: Vec<Bytes>) -> Result<Receipt, SubmitError> {
         let bytes = payloads.iter().map(Bytes::len).sum();
         let edits = payloads.len();
@@ -206,8 +210,8 @@ impl Node {
             .await
     }
 
-    /// Waits until this chain has every edit that was acknowledged on any device before this call.
-    /// Returns the height that it had to wait for. Without a quorum within reach it waits for one.
+    /// Waits until this chain has every edit that was acknowledged on any device before this call. Returns the height
+    /// that it had to wait for. Without a quorum within reach it waits for one.
     ///
     /// # Errors
     /// If the node is closed or its ledger fails.
@@ -215,18 +219,17 @@ impl Node {
         self.ask(|reply| Request::Read { reply }).await
     }
 
-    /// Adds blocks that the household has decided and that do not come from another device. They
-    /// must be in order, and each one is checked as if a device had sent it. Blocks that are
-    /// already here are skipped.
+    /// Adds blocks that the household has decided and that do not come from another device. They must be in order, and
+    /// each one is checked as if a device had sent it. Blocks that are already here are skipped.
     ///
     /// # Errors
-    /// [`NodeError::Unfit`] in [`SubmitError::Ledger`] if a block cannot follow the tip; the blocks
-    /// before it were added. Also if the node is closed or its ledger fails.
+    /// [`NodeError::Unfit`] in [`SubmitError::Ledger`] if a block cannot follow the tip; the blocks before it were
+    /// added. Also if the node is closed or its ledger fails.
     pub async fn add_external_blocks(&self, blocks: Vec<Arc<Block>>) -> Result<(), SubmitError> {
         self.ask(|reply| Request::Learn { blocks, reply }).await
     }
 
-    /// Sends a request that creates an edit.
+    /// Sends a request that creates an edit. A restored device first starts its epoch, which makes it a member.
     async fn ask_to_write<T>(
         &self,
         request: impl FnOnce(oneshot::Sender<Result<T, SubmitError>>) -> Request,
@@ -235,6 +238,7 @@ impl Node {
         self.ask(request).await
     }
 
+    /// Sends the event loop the request that `request` builds around a reply channel, and waits for the answer.
     async fn ask<T>(
         &self,
         request: impl FnOnce(oneshot::Sender<Result<T, SubmitError>>) -> Request,
@@ -263,13 +267,12 @@ impl Node {
     /// The decided block at `height`. `None` if the chain does not reach it.
     ///
     /// # Errors
-    /// If the block cannot be read or is damaged. If other devices have it, it can be read again
-    /// after a while.
+    /// If the block cannot be read or is damaged. If other devices have it, it can be read again after a while.
     pub fn block(&self, height: Height) -> Result<Option<Block>, NodeError> {
         let read = self.published.reader().block(height);
         read.map_err(|error| {
             let detail = error.to_string();
-            // Waiting callers learn of the damage now. It is repaired if possible.
+            // The caller gets the error now, and does not wait for the repair.
             if let StoreError::Damaged { .. } = error {
                 drop(self.requests.try_send(Request::RepairBlock(error)));
             }
@@ -288,8 +291,8 @@ impl Node {
             .collect()
     }
 
-    /// Proves that an edit is in the chain that ends at the current tip. `height` is the height of
-    /// its block, if known; this saves a search. Reads the disk.
+    /// Proves that an edit is in the chain that ends at the current tip. `height` is the height of its block, if known;
+    /// this saves a search. Reads the disk.
     ///
     /// # Errors
     /// As [`Node::block`]. An edit that is not in the chain is no error, but has no proof.
@@ -303,12 +306,11 @@ impl Node {
         self.published.prover.inclusion(&reader, tip, edit, height)
     }
 
-    /// Proves that the block at height `new` continues the chain that ends at `old`. Reads the
-    /// disk.
+    /// Proves that the block at height `new` continues the chain that ends at `old`. Reads the disk.
     ///
     /// # Errors
-    /// As [`Node::block`]. Heights that the chain does not have, or that are in the wrong order,
-    /// are no error, but have no proof.
+    /// As [`Node::block`]. Heights that the chain does not have, or that are in the wrong order, are no error, but have
+    /// no proof.
     pub fn prove_consistency(
         &self,
         old: Height,
@@ -323,8 +325,8 @@ impl Node {
         self.published.status()
     }
 
-    /// Decides what waits, seals the log and ends the event loop. Later calls on any clone return
-    /// that the node is closed.
+    /// Decides what waits, seals the log and ends the event loop. Later calls on any clone return that the node is
+    /// closed.
     ///
     /// # Errors
     /// If the seal cannot be written. No acknowledged edit is lost by that.

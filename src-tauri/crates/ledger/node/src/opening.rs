@@ -1,4 +1,8 @@
-//! Opens a library's folder and creates the engine.
+//! Opens a library's folder and creates the engine from its log and its identity files. `Node` calls this when it
+//! starts, and the event loop after a failure.
+//!
+//! This is also where a ledger is checked for lost votes before it can vote: it may be damaged, shorter than it was, or
+//! in a folder that was copied or put back.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -13,16 +17,18 @@ use crate::folder_marks::{DurableMark, FolderMarks, FolderState, members_file};
 use crate::heal::{self, LedgerFault};
 use crate::identity;
 
-/// Opens the ledger in `root` as a new incarnation of its device. A damaged ledger is first rebuilt
-/// from its readable parts, if other devices can send what is missing (`meets`), or if nothing is
-/// missing. `folder` is where the durable end of the ledger is saved.
+/// Opens the ledger in `root` as a new incarnation of its device.
+///
+/// A damaged ledger is repaired first if that is possible: by cutting off an end that held nothing acknowledged, or, if
+/// this device `has_network`, by rebuilding it so that peers can send what is missing. `marks_folder` is the folder
+/// outside the library where the durable end of the ledger is saved.
 pub(crate) fn open_or_heal(
     root: &Path,
-    folder: Option<&Path>,
+    marks_folder: Option<&Path>,
     clock: Clock,
-    meets: bool,
+    has_network: bool,
 ) -> Result<Engine<DiskStore>, NodeError> {
-    if meets {
+    if has_network {
         heal::finish(root)?;
     }
     let error = match open(root, clock) {
@@ -32,13 +38,13 @@ pub(crate) fn open_or_heal(
     let Some(fault) = LedgerFault::of(&error).filter(|_| identity::exists(root)) else {
         return Err(error);
     };
-    let durable_mark = folder.zip(identity::device(root));
-    let durable_mark = durable_mark.map_or(LogEnd::default(), |(folder, me)| {
-        DurableMark::read(folder, me)
+    let durable_end = marks_folder.zip(identity::device(root));
+    let durable_end = durable_end.map_or(LogEnd::default(), |(marks_folder, me)| {
+        DurableMark::read(marks_folder, me)
     });
-    if !(heal::cut_hole(root, fault, durable_mark)?
-        || meets && heal::heal(root, fault, durable_mark)?)
-    {
+    let is_repaired = heal::cut_hole(root, fault, durable_end)?
+        || (has_network && heal::heal(root, fault, durable_end)?);
+    if !is_repaired {
         return Err(error);
     }
     let mut engine = open(root, clock)?;
@@ -64,6 +70,7 @@ pub(crate) fn open(root: &Path, clock: Clock) -> Result<Engine<DiskStore>, NodeE
         return Err(missing());
     };
     let height = state.height();
+    // A log that was cut between two records looks intact. Only the saved height shows that votes are missing.
     let reached = identity::last_height(root).filter(|reached| *reached > height);
     if let Some(reached) = reached
         && recovered.missing_votes == MissingVotes::Nothing
@@ -89,6 +96,7 @@ pub(crate) fn open(root: &Path, clock: Clock) -> Result<Engine<DiskStore>, NodeE
             .member(engine.me().device)
             .is_some()
     {
+        // A removed device keeps the last list that has it, because its name and role are read from there.
         identity::save_members(root, engine.trusted_devices())?;
     }
     engine.set_shown_height(identity::shown_height(root));
@@ -102,23 +110,24 @@ pub(crate) fn open(root: &Path, clock: Clock) -> Result<Engine<DiskStore>, NodeE
     Ok(engine)
 }
 
-/// Makes sure that a restored or copied folder does not vote before the others have reported their
-/// heights, and marks this folder as the one that runs now. If such a folder is only read by a
-/// short command (`stays` is false), the marks are left unchanged: the command may run as another
-/// user who has no marks for it. If the marks cannot be saved, that is an error only if they are
-/// required.
+/// Makes sure that a folder that was copied or put back does not vote before the peers have reported their heights.
+/// Then marks this folder as the one that runs now.
+///
+/// If only a short command opens such a folder (`keeps_running` is false), the marks are left unchanged: the command
+/// may run as another user, who has no marks for it. If the marks cannot be saved, that is an error only if
+/// `is_required` is set.
 pub(crate) fn check_folder_state(
     root: &Path,
     folder: &Path,
     engine: &mut Engine<DiskStore>,
-    stays: bool,
+    keeps_running: bool,
     is_required: bool,
 ) -> Result<(), NodeError> {
     let device = engine.me().device;
-    let (folder_marks, past) = FolderMarks::look(root, folder, device)?;
+    let (folder_marks, folder_state) = FolderMarks::check(root, folder, device)?;
     let end = engine.store().opened_at();
-    let members = members_file(folder, device);
-    if past == FolderState::Other || DurableMark::read(folder, device).is_beyond(end) {
+    let members_path = members_file(folder, device);
+    if folder_state == FolderState::Other || DurableMark::read(folder, device).is_beyond(end) {
         tracing::error!(
             library = %root.display(),
             "the library's folder is not the one that ran here last: it was restored from a backup, copied or \
@@ -126,17 +135,17 @@ pub(crate) fn check_folder_state(
             no others, recover the household on this device. If the original folder is still in use, \
             remove one of the two"
         );
-        if !stays {
+        if !keeps_running {
             engine.suspend_votes();
             return Ok(());
         }
         engine.forget_votes()?;
-        engine.trust(&identity::read_members(&members));
+        engine.trust(&identity::read_members(&members_path));
         identity::save_members(root, engine.trusted_devices())?;
     }
     match folder_marks
         .mark()
-        .and_then(|()| identity::write_members(&members, engine.trusted_devices()))
+        .and_then(|()| identity::write_members(&members_path, engine.trusted_devices()))
         .and_then(|()| DurableMark::begin(folder, device, end))
     {
         Ok(durable_mark) => engine.store().tell(Arc::new(durable_mark)),
@@ -146,7 +155,7 @@ pub(crate) fn check_folder_state(
                 source: Box::new(error),
             });
         }
-        // Then only the other devices can detect that this one went back in time.
+        // Then only the peers can detect that this device went back in time.
         Err(error) => {
             tracing::warn!(%error, "cannot save the marks that detect a restored or copied folder");
         }

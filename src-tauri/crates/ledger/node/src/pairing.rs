@@ -1,10 +1,14 @@
-//! New devices: the open invitations, the devices that join with them, and the first step on the
-//! new device itself.
+//! How a new device joins the household. This file has the inviting device's side, and `join` has the new device's.
 //!
-//! An invitation is kept in the memory of the inviting device and ends when that process ends. The
-//! chain ensures that only one device joins with it, because the edit of a new member contains the
-//! id of the invitation. If the invitation requires confirmation, nothing is written or shared
-//! before the user has compared the check words of both devices.
+//! 1. The new device proves that it has an open invitation, or agrees on check words with a device nearby
+//!    (`comparison`).
+//! 2. If the invitation requires it, the user confirms that both devices show the same check words. Nothing is written
+//!    or shared before that, because a member can read all photos and gets the recovery key.
+//! 3. The inviting device writes the change that adds the new member, and waits until it is decided.
+//! 4. The new device receives a `Welcome` with the founding block, the members and the recovery key.
+//!
+//! An invitation is kept in the memory of the inviting device, and ends when that process ends. The chain ensures that
+//! only one device joins with it, because the change contains the invitation's id.
 
 mod comparison;
 mod invitations;
@@ -41,11 +45,12 @@ const ATTEMPTS: usize = 20;
 /// Maximum time for which an invitation can be open.
 pub const INVITATION_TIME_MAX: Duration = Duration::from_secs(7 * 24 * 3600);
 
-/// The listening side: accepts devices that have an invitation.
+/// Answers the calls of new devices that the transport's listener receives.
 #[derive(derive_more::Debug)]
 #[debug("PairingListener")]
 pub(crate) struct PairingListener {
     invitations: Weak<Invitations>,
+    /// The weak reference from [`Node::weak`].
     node: Box<dyn Fn() -> Option<Node> + Send + Sync>,
 }
 
@@ -95,16 +100,17 @@ impl Pairings for PairingListener {
             let call = invitations.claim(device, &request, protocol, proven)?;
             let role = call.role;
             let id = request.invitation;
-            let taken = let_in(&invitations, &node, newcomer, request).await;
-            match &taken {
+            let outcome = let_in(&invitations, &node, newcomer, request).await;
+            match &outcome {
                 Ok(_) => invitations.settle(id, true),
                 // Nothing was written, so another device may still use the invitation.
                 Err(Refused::Before(_)) => invitations.settle(id, false),
+                // The invitation stays reserved for this device, which may ask again.
                 Err(Refused::Waiting(_) | Refused::Midway(_)) => {}
             }
-            tracing::info!(%device, %role, joined = taken.is_ok(), "a device asked to join");
+            tracing::info!(%device, %role, joined = outcome.is_ok(), "a device asked to join");
             drop(call);
-            let welcome = taken.map_err(|refused| match refused {
+            let welcome = outcome.map_err(|refused| match refused {
                 Refused::Before(why) | Refused::Waiting(why) | Refused::Midway(why) => why,
             })?;
             Ok(Welcome {
@@ -116,18 +122,18 @@ impl Pairings for PairingListener {
     }
 }
 
-/// Why a device was refused.
+/// Why a new device was refused, and how far it had got.
 enum Refused {
     /// Nothing was written.
     Before(JoinRefused),
-    /// No user has confirmed the device here.
+    /// The wait for a user's confirmation has ended without one.
     Waiting(JoinRefused),
     /// Something may have been written.
     Midway(JoinRefused),
 }
 
-/// Adds the device that has claimed an invitation, after the user has confirmed the check words if
-/// that is required. Reasons for a refusal are reported before the user is asked.
+/// Adds the device that has claimed an invitation, after the user has confirmed the check words if that is required.
+/// Reasons for a refusal are reported before the user is asked.
 async fn let_in(
     invitations: &Invitations,
     node: &Node,
@@ -136,7 +142,7 @@ async fn let_in(
 ) -> Result<Welcome, Refused> {
     check_name("device's name", &request.name)
         .map_err(|error| Refused::Before(JoinRefused::Spent(error.to_string())))?;
-    // It starts as an observer, whatever its future role is.
+    // The new device starts as an observer, whatever its future role is (`engine/candidacy.rs`).
     let member = Member::new(request.name.clone(), newcomer, Role::Observer);
     expect_room(&node.status(), &member).map_err(Refused::Before)?;
     node.notify_newcomer();
@@ -146,11 +152,11 @@ async fn let_in(
         member: Box::new(member.clone()),
         invitation: request.invitation,
     };
-    take_in(node, &member, change).await
+    add_member(node, &member, change).await
 }
 
-/// Makes the household decide on a new member.
-async fn take_in(node: &Node, member: &Member, change: Change) -> Result<Welcome, Refused> {
+/// Writes `change`, which adds `member`, and returns the welcome once the change is in force.
+async fn add_member(node: &Node, member: &Member, change: Change) -> Result<Welcome, Refused> {
     let midway = |detail: String| Err(Refused::Midway(JoinRefused::NotNow(detail)));
     for _ in 0..ATTEMPTS {
         let status = node.status();
@@ -161,6 +167,7 @@ async fn take_in(node: &Node, member: &Member, change: Change) -> Result<Welcome
         }
         expect_room(&status, member).map_err(Refused::Before)?;
         match node.change_members(change.clone()).await {
+            // The change is decided, but may be void. The next round checks that.
             Ok(receipt) if receipt.state == EditState::Committed => {}
             Ok(_) => {
                 let detail = "the household's devices have not agreed yet. Try again later with the same invitation";
@@ -174,7 +181,7 @@ async fn take_in(node: &Node, member: &Member, change: Change) -> Result<Welcome
 }
 
 fn is_member(status: &Status, member: &Member) -> bool {
-    status.members.iter().any(|one| one.id == member.id)
+    status.members.iter().any(|listed| listed.id == member.id)
 }
 
 /// Checks that the household can add this member now, unless it is one already.
@@ -183,7 +190,7 @@ fn expect_room(status: &Status, member: &Member) -> Result<(), JoinRefused> {
         return Ok(());
     }
     let mut others = status.members.iter();
-    if let Some(other) = others.find(|one| is_same_name(&one.name, &member.name)) {
+    if let Some(other) = others.find(|listed| is_same_name(&listed.name, &member.name)) {
         return Err(JoinRefused::NameTaken(format!(
             "the household already has a device called “{}”. Choose another name",
             other.name
@@ -195,8 +202,8 @@ fn expect_room(status: &Status, member: &Member) -> Result<(), JoinRefused> {
         )));
     }
     if !status.quorum {
-        let away = status.members.iter().filter(|one| !one.reachable);
-        let names: Vec<_> = away.map(|one| format!("“{}”", one.name)).collect();
+        let away = status.members.iter().filter(|listed| !listed.reachable);
+        let names: Vec<_> = away.map(|listed| format!("“{}”", listed.name)).collect();
         return Err(JoinRefused::NotNow(format!(
             "too few of the household's devices are within reach to add a new one. Start {}, then try again \
             with the same invitation",

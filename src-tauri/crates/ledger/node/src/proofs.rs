@@ -1,4 +1,8 @@
-//! Proofs about this device's chain for a verifier that trusts only the hash of a tip.
+//! Merkle proofs about this device's chain, for a verifier that trusts only the hash of a tip. An inclusion proof shows
+//! that an edit is in the chain. A consistency proof shows that a later tip continues an earlier one.
+//!
+//! This module finds the blocks for `Node::prove_inclusion` and `Node::prove_consistency`. The crate `chain` builds the
+//! proofs.
 
 use kinfolio_chain::proof::{ConsistencyProof, HistoryTree, InclusionProof};
 use kinfolio_chain::store::disk::BlockReader;
@@ -19,6 +23,7 @@ pub struct EditName {
 }
 
 impl EditName {
+    /// Whether this is the name of the edit `id`.
     fn names(&self, id: EditId) -> bool {
         (self.device, self.life, self.seq) == (id.device, id.incarnation.counter, id.seq)
     }
@@ -44,8 +49,8 @@ impl std::str::FromStr for EditName {
     }
 }
 
-/// Creates proofs from the blocks on disk. The first proof reads the whole chain once. What later
-/// proofs need is kept in memory, about half a byte per block.
+/// Creates proofs from the blocks on disk. The first proof reads the whole chain once. What later proofs need is kept
+/// in memory, about half a byte per block.
 #[derive(Debug, Default)]
 pub(crate) struct Prover {
     tree: Mutex<HistoryTree>,
@@ -57,7 +62,7 @@ impl Prover {
         *self.tree.lock() = HistoryTree::default();
     }
 
-    /// Proves that an edit is below the tip at `tip`. If the height of its block is unknown, the
+    /// Proves that `edit` is in the chain that ends at the height `tip`. If the height of its block is unknown, the
     /// blocks are searched from the tip down.
     pub(crate) fn inclusion(
         &self,
@@ -71,15 +76,15 @@ impl Prover {
             let Some(block) = blocks.block(height)? else {
                 continue;
             };
-            let Some(found) = block.edits().find(|one| edit.names(one.id)) else {
+            let Some(found) = block.edits().find(|candidate| edit.names(candidate.id)) else {
                 continue;
             };
-            let Some(top) = blocks.block(tip)? else {
+            let Some(tip_block) = blocks.block(tip)? else {
                 return Ok(None);
             };
             let mut tree = self.tree.lock();
             let read = |height| hash_at(blocks, height);
-            let proof = InclusionProof::of(found.id, &block, top.header(), &mut tree, read)?;
+            let proof = InclusionProof::of(found.id, &block, tip_block.header(), &mut tree, read)?;
             return Ok(proof.map(|proof| (proof, found)));
         }
         Ok(None)

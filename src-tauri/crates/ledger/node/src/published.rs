@@ -1,4 +1,7 @@
-//! The state that the event loop publishes. Only the loop writes it; all threads can read it.
+//! The state that the event loop publishes after each turn, such as the tip, the members and who is within reach. A
+//! `Node` reads it from any thread, so that showing the status or reading a block does not wait for the loop.
+//!
+//! The public [`Status`] is put together from this state.
 
 use std::collections::BTreeMap;
 use std::net::SocketAddr;
@@ -57,7 +60,7 @@ pub struct Status {
     pub members: Vec<MemberStatus>,
 }
 
-/// What this device knows about a member.
+/// What this device knows about a member. "It" in the fields is that member.
 #[derive(Clone, Debug)]
 pub struct MemberStatus {
     /// Its id.
@@ -72,17 +75,13 @@ pub struct MemberStatus {
     pub tip: Option<Tip>,
     /// When it was last heard from, in milliseconds since 1970.
     pub last_seen_ms: Option<i64>,
-    /// How long nothing was heard from it while this device was part of a quorum. Counted only for
-    /// voters.
+    /// How long nothing was heard from it while this device was part of a quorum. Counted only for voters.
     pub silent: Duration,
-    /// How much longer it may be silent before it stops counting towards the quorum. `None` if it
-    /// never does.
+    /// How much longer it may be silent before it stops counting towards the quorum. `None` if it never does.
     pub time_left: Option<Duration>,
-    /// Why this device and that one do not work together, and what to do. `None` if they do, as far
-    /// as is known.
+    /// Why this device and the member do not work together, and what to do. `None` if they do, as far as is known.
     pub trouble: Option<String>,
-    /// Whether it runs the first released version, which does not write into the ledger what it
-    /// supports.
+    /// Whether it runs the first released version, which does not write into the ledger what it supports.
     pub first_release: bool,
     /// Its edits that were in no block when it last reported that.
     pub pending: Option<u64>,
@@ -90,8 +89,8 @@ pub struct MemberStatus {
     pub free_bytes: Option<u64>,
     /// Whether that disk was full, as last reported.
     pub disk_full: bool,
-    /// How far its clock is ahead of the other devices, in milliseconds; negative if it is behind.
-    /// `None` if the difference is small.
+    /// How far its clock is ahead of the other devices, in milliseconds; negative if it is behind. `None` if the
+    /// difference is small.
     pub clock_ahead_ms: Option<i64>,
     /// Whether a person has paused copying there, as last reported.
     pub paused: bool,
@@ -99,30 +98,35 @@ pub struct MemberStatus {
     pub bytes_left: u64,
 }
 
-/// The state that the event loop publishes.
+/// The state that the event loop and the handles of a node share.
 pub(crate) struct Published {
     household: String,
     household_id: HouseholdId,
     me: DeviceId,
     quorum: AtomicBool,
-    cut_at_fork: AtomicBool,
+    /// Whether the chain has another history than the one from which the derived data was built.
+    has_new_history: AtomicBool,
+    /// The number of edits in the chain.
     edits: AtomicU64,
+    /// The number of this device's edits that are not in the chain.
     pending: AtomicU64,
     tip: watch::Sender<Tip>,
+    /// The number of batches in the pending log that still wait for a block.
     pub(crate) stored_batches: watch::Sender<usize>,
     reader: RwLock<BlockReader>,
     /// Locked by the event loop while there is no reader.
     repairing: parking_lot::ReentrantMutex<()>,
     pub(crate) prover: Prover,
-    household_now: RwLock<Now>,
+    household_state: RwLock<HouseholdState>,
     /// The public half of the recovery key, and the record that brought it.
     pub(crate) recovery: RwLock<(VerifyingKey, Option<Arc<KeyReplacement>>)>,
+    /// A counter that only serves to wake the watchers of the household.
     household_changes: watch::Sender<u64>,
     contacts: RwLock<Contacts>,
-    /// The handle writes these two, and the loop watches them.
+    /// A `Node` writes this and `entered_addresses`, and the event loop watches both.
     pub(crate) traffic: Traffic,
     pub(crate) entered_addresses: watch::Sender<BTreeMap<DeviceId, Address>>,
-    /// Empty if no files are exchanged. The loop owns them, so that they end with it.
+    /// The connections for files. Empty if no files are exchanged. The event loop owns them, so that they end with it.
     pub(crate) files: OnceLock<Weak<FileConnections>>,
 }
 
@@ -141,23 +145,24 @@ struct Contacts {
     conditions: BTreeMap<DeviceId, Condition>,
 }
 
-/// The part that changes with the household.
+/// The part of the published state that is about the members.
 #[derive(Debug)]
-struct Now {
+struct HouseholdState {
     configuration: Configuration,
     config_hash: ConfigHash,
-    /// This device, as when it was last a member.
+    /// This device as it was when it was last a member.
     device: Member,
     standing: VotingStatus,
     counts: Counts,
-    /// The bucket that has a vote, or is to get one.
-    bucket: Option<DeviceId>,
+    /// The backup that has a vote, or is to get one.
+    backup: Option<DeviceId>,
     branches: Vec<EpochStart>,
-    seen: BTreeMap<DeviceId, Seen>,
+    seen: BTreeMap<DeviceId, PeerState>,
 }
 
+/// What the engine knows about another member. [`MemberStatus`] explains the fields.
 #[derive(Clone, Debug, Default)]
-struct Seen {
+struct PeerState {
     reachable: bool,
     tip: Option<Tip>,
     last_seen_ms: Option<i64>,
@@ -171,13 +176,13 @@ impl Published {
     /// The state of a newly opened engine.
     pub(crate) fn of<S: Store>(engine: &Engine<S>, device: Member, reader: BlockReader) -> Self {
         let state = engine.state();
-        let now = Now {
+        let current = HouseholdState {
             device,
             configuration: state.configuration().clone(),
             config_hash: state.config_hash(),
             standing: engine.standing().clone(),
             counts: engine.counts(),
-            bucket: engine.bucket(),
+            backup: engine.bucket(),
             branches: state.branches().to_vec(),
             seen: BTreeMap::new(),
         };
@@ -186,7 +191,7 @@ impl Published {
             household_id: state.branch().household,
             me: engine.me().device,
             quorum: AtomicBool::new(false),
-            cut_at_fork: AtomicBool::new(false),
+            has_new_history: AtomicBool::new(false),
             edits: AtomicU64::new(0),
             pending: AtomicU64::new(0),
             tip: watch::Sender::new(tip_of(engine)),
@@ -194,7 +199,7 @@ impl Published {
             reader: RwLock::new(reader),
             repairing: parking_lot::ReentrantMutex::default(),
             prover: Prover::default(),
-            household_now: RwLock::new(now),
+            household_state: RwLock::new(current),
             recovery: RwLock::new((*state.recovery_key(), state.key_replacement().cloned())),
             household_changes: watch::Sender::new(0),
             contacts: RwLock::default(),
@@ -206,13 +211,13 @@ impl Published {
         published
     }
 
-    /// Publishes the current state of the engine.
+    /// Publishes the current state of the engine, and wakes the watchers of whatever has changed.
     pub(crate) fn publish<S: Store>(&self, engine: &Engine<S>) {
         self.pending.store(engine.pending(), Ordering::Relaxed);
         self.edits.store(engine.state().edits(), Ordering::Relaxed);
         let quorum = engine.has_quorum();
         let mut changed = self.quorum.swap(quorum, Ordering::Relaxed) != quorum;
-        // Before the tip, so that the new key is known when its block is stored in the backup.
+        // The key is published before the tip, so that the new key is known when its block is stored in the backup.
         let key = engine.state().recovery_key();
         if self.recovery.read().0 != *key {
             changed = true;
@@ -224,36 +229,36 @@ impl Published {
         let stored = engine.stored_batches();
         self.stored_batches
             .send_if_modified(|before| std::mem::replace(before, stored) != stored);
-        let mut now = self.write();
+        let mut current = self.write();
         let state = engine.state();
-        if now.config_hash != state.config_hash() {
+        if current.config_hash != state.config_hash() {
             changed = true;
-            now.config_hash = state.config_hash();
-            now.configuration = state.configuration().clone();
-            if let Some(device) = now.configuration.member(self.me).cloned() {
-                now.device = device;
+            current.config_hash = state.config_hash();
+            current.configuration = state.configuration().clone();
+            if let Some(device) = current.configuration.member(self.me).cloned() {
+                current.device = device;
             }
         }
-        if now.standing != *engine.standing() {
+        if current.standing != *engine.standing() {
             changed = true;
-            now.standing = engine.standing().clone();
+            current.standing = engine.standing().clone();
         }
-        now.counts = engine.counts();
-        if now.branches != state.branches() {
-            now.branches = state.branches().to_vec();
+        current.counts = engine.counts();
+        if current.branches != state.branches() {
+            current.branches = state.branches().to_vec();
         }
-        let bucket = engine.bucket();
-        changed |= std::mem::replace(&mut now.bucket, bucket) != bucket;
+        let backup = engine.bucket();
+        changed |= std::mem::replace(&mut current.backup, backup) != backup;
         let peers = engine.peers();
         for member in state
             .configuration()
             .members()
-            .filter(|one| one.id != self.me)
+            .filter(|member| member.id != self.me)
         {
-            let seen = now.seen.entry(member.id).or_default();
+            let seen = current.seen.entry(member.id).or_default();
             let tip = peers.tip(member.id);
             seen.tip = tip.map(|(height, hash)| Tip { height, hash });
-            let reachable = peers.was_sent_hello(member.id);
+            let reachable = peers.has_greeted(member.id);
             if let Some(heard) = engine.last_heard().get(&member.id) {
                 seen.last_seen_ms = heard.last_ms;
                 seen.silent = Duration::from_micros(heard.silent);
@@ -268,22 +273,23 @@ impl Published {
             changed |= seen.reachable != reachable;
             seen.reachable = reachable;
         }
-        drop(now);
+        drop(current);
         if changed {
             self.household_changes.send_modify(|changes| *changes += 1);
         }
     }
 
     /// Publishes the addresses and conditions of the devices.
-    pub(crate) fn show_contacts(&self, network: &Network) {
+    pub(crate) fn publish_contacts(&self, network: &Network) {
         let mut contacts = self.contacts.write();
         contacts.local = network.listens_at();
         network.advertised().clone_into(&mut contacts.advertised);
         contacts.others = network.known_contacts();
-        let paused =
-            |all: &BTreeMap<DeviceId, Condition>| all.values().filter(|one| one.paused).count();
-        if paused(&contacts.conditions) != paused(network.conditions()) {
-            self.touch_household();
+        let count_paused = |all: &BTreeMap<DeviceId, Condition>| {
+            all.values().filter(|condition| condition.paused).count()
+        };
+        if count_paused(&contacts.conditions) != count_paused(network.conditions()) {
+            self.notify_household_watchers();
         }
         contacts.conditions.clone_from(network.conditions());
         contacts.clocks_off.clone_from(network.clocks_off());
@@ -296,8 +302,7 @@ impl Published {
         contacts.disk_full = disk_full;
     }
 
-    /// The addresses of this device and the others. This device's own addresses are determined at
-    /// each call.
+    /// The addresses of this device and the others. This device's own addresses are determined at each call.
     pub(crate) fn contacts(&self) -> Vec<Contact> {
         let contacts = self.contacts.read();
         let own = contacts.local.map(|local| Contact {
@@ -315,27 +320,27 @@ impl Published {
                 .read()
                 .conditions
                 .get(&device)
-                .is_some_and(|said| said.paused)
+                .is_some_and(|condition| condition.paused)
     }
 
     /// The members at the tip.
     pub(crate) fn configuration(&self) -> Configuration {
-        self.household_now.read().configuration.clone()
+        self.household_state.read().configuration.clone()
     }
 
     /// This device as a member.
     pub(crate) fn device(&self) -> Member {
-        self.household_now.read().device.clone()
+        self.household_state.read().device.clone()
     }
 
-    /// The bucket that has a vote, or is to get one.
-    pub(crate) fn bucket(&self) -> Option<DeviceId> {
-        self.household_now.read().bucket
+    /// The backup that has a vote, or is to get one.
+    pub(crate) fn backup_voter(&self) -> Option<DeviceId> {
+        self.household_state.read().backup
     }
 
     /// The branches that led to the tip.
     pub(crate) fn branches(&self) -> Vec<EpochStart> {
-        self.household_now.read().branches.clone()
+        self.household_state.read().branches.clone()
     }
 
     /// This device.
@@ -343,20 +348,21 @@ impl Published {
         self.me
     }
 
-    /// Whether the chain has changed to another branch than the one from which the derived data was
-    /// built.
+    /// Whether the chain has another history than the one from which the derived data was built.
     pub(crate) fn has_new_history(&self) -> bool {
-        self.cut_at_fork.load(Ordering::Acquire)
+        self.has_new_history.load(Ordering::Acquire)
     }
 
-    pub(crate) fn set_cut_at_fork(&self, cut_at_fork: bool) {
-        if cut_at_fork {
+    /// Sets what `has_new_history` returns. A new history also clears the prover's cache.
+    pub(crate) fn set_new_history(&self, has_new_history: bool) {
+        if has_new_history {
             self.prover.forget();
         }
-        self.cut_at_fork.store(cut_at_fork, Ordering::Release);
+        self.has_new_history
+            .store(has_new_history, Ordering::Release);
     }
 
-    /// The engine is gone, so no edits wait in it any more.
+    /// Publishes that the engine has stopped: there is no quorum, and no edits wait in it any more.
     pub(crate) fn stopped(&self) {
         self.pending.store(0, Ordering::Relaxed);
         self.quorum.store(false, Ordering::Relaxed);
@@ -373,6 +379,7 @@ impl Published {
         repairing
     }
 
+    /// A reader for the decided blocks. This blocks while `close_reader` keeps the files closed.
     pub(crate) fn reader(&self) -> BlockReader {
         let _waited = self.repairing.lock();
         let reader = self.reader.read();
@@ -388,7 +395,7 @@ impl Published {
     }
 
     /// Notifies the watchers of the household.
-    pub(crate) fn touch_household(&self) {
+    pub(crate) fn notify_household_watchers(&self) {
         self.household_changes.send_modify(|changes| *changes += 1);
     }
 
@@ -397,39 +404,40 @@ impl Published {
         self.household_changes.subscribe()
     }
 
-    /// The complete status. A removed device keeps showing the household as it was before the
-    /// removal.
+    /// The complete status. A removed device keeps showing the household as it was before the removal.
     pub(crate) fn status(&self) -> Status {
-        let now = self.household_now.read();
+        let current = self.household_state.read();
         let tip = self.tip();
         let pending = self.pending.load(Ordering::Relaxed);
         let contacts = self.contacts.read();
         let member = |member: &Member| {
-            let said = contacts.conditions.get(&member.id);
+            let condition = contacts.conditions.get(&member.id);
             let (waiting, free_bytes, disk_full) = if member.id == self.me {
                 (Some(pending), contacts.free_bytes, contacts.disk_full)
             } else {
                 (
-                    said.map(|said| said.pending),
-                    said.and_then(|said| said.free_bytes),
-                    said.is_some_and(|said| said.disk_full),
+                    condition.map(|condition| condition.pending),
+                    condition.and_then(|condition| condition.free_bytes),
+                    condition.is_some_and(|condition| condition.disk_full),
                 )
             };
             let seen = if member.id == self.me {
-                Seen {
+                PeerState {
                     reachable: true,
                     tip: Some(tip),
                     last_seen_ms: Some(now_ms()),
-                    ..Seen::default()
+                    ..PeerState::default()
                 }
             } else {
-                now.seen.get(&member.id).cloned().unwrap_or_default()
+                current.seen.get(&member.id).cloned().unwrap_or_default()
             };
             let own = self.traffic.state();
             let (paused, bytes_left) = if member.id == self.me {
                 (own.paused, own.bytes_left)
             } else {
-                said.map_or((false, 0), |said| (said.paused, said.bytes_left))
+                condition.map_or((false, 0), |condition| {
+                    (condition.paused, condition.bytes_left)
+                })
             };
             MemberStatus {
                 id: member.id,
@@ -453,19 +461,19 @@ impl Published {
         Status {
             household: self.household.clone(),
             household_id: self.household_id,
-            device: now.device.clone(),
+            device: current.device.clone(),
             tip,
             edits: self.edits.load(Ordering::Relaxed),
             pending,
             quorum: self.quorum.load(Ordering::Relaxed),
-            standing: now.standing.clone(),
-            counts: now.counts,
-            members: now.configuration.members().map(member).collect(),
+            standing: current.standing.clone(),
+            counts: current.counts,
+            members: current.configuration.members().map(member).collect(),
         }
     }
 
-    fn write(&self) -> RwLockWriteGuard<'_, Now> {
-        self.household_now.write()
+    fn write(&self) -> RwLockWriteGuard<'_, HouseholdState> {
+        self.household_state.write()
     }
 }
 

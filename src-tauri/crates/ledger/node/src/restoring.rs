@@ -1,8 +1,11 @@
-//! Rebuilds a household's ledger from blocks that were stored outside its devices, for a device
-//! that has only these blocks and the recovery key.
+//! Rebuilds a household's ledger on a new device from the blocks in the backup, with nothing but the recovery key. The
+//! backup feature reads the blocks, and passes them to [`Restoring`] in order.
 //!
-//! Each block is checked as if another device had sent it: hashes, signatures, links, members. The
-//! ledger appears completely or not at all, and no block is added to it.
+//! Each block is checked as if a peer had sent it: its hashes, its signatures, its parent and its members. The ledger
+//! appears completely or not at all.
+//!
+//! A restore adds no block of its own. The new device becomes a member only with its first write
+//! (`Node::begin_restored_epoch`), so a trial restore does not disturb the devices that are still in use.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -18,7 +21,7 @@ use kinfolio_chain::{
 use kinfolio_environment::random;
 
 use crate::error::NodeError;
-use crate::founding::{appear, begin_draft, check_name, first_block, refuse_existing};
+use crate::founding::{begin_draft, check_name, finish_draft, first_block, refuse_existing};
 use crate::identity;
 use crate::published::Tip;
 use crate::voting;
@@ -27,32 +30,34 @@ use crate::voting;
 pub struct Restoring {
     root: PathBuf,
     recovery: RecoveryKey,
+    /// The draft of the new ledger.
     store: DiskStore,
+    /// The founding block and the chain so far. `None` before the first block.
     founded: Option<(Arc<Block>, ChainState)>,
 }
 
-/// The rebuilt part of a ledger, for other threads.
+/// Reads the blocks of a ledger that is still being rebuilt, from any thread.
 #[derive(Clone)]
 pub struct RestoredBlocks(BlockReader);
 
-/// The register with the bucket's vote on the block after the last one that it stores.
+/// The register with the backup's vote on the block after the last one that it stores.
 #[derive(Clone, Debug)]
 pub struct LastVote {
     /// The name of the register of this voter.
     pub name: String,
-    /// The bucket's id as a voter.
+    /// The backup's id as a voter.
     pub voter: DeviceId,
     key: RegisterKey,
 }
 
-/// The bucket's vote on the next block.
+/// The backup's vote on the next block.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Voted {
-    /// It has accepted none.
+    /// The backup has accepted no block.
     Nothing,
-    /// It has accepted a block that was decided, and that was added.
+    /// The backup has accepted a block that was decided. The block was added to the ledger.
     Decided,
-    /// It has accepted a block that may not have been decided.
+    /// The backup has accepted a block that may not have been decided. The block was not added.
     Open,
 }
 
@@ -66,8 +71,8 @@ pub struct Restored {
 }
 
 impl Restoring {
-    /// Starts a new ledger in the folder `root` for the household with this recovery key. An
-    /// unfinished earlier one there is removed.
+    /// Starts a new ledger in the folder `root` for the household with this recovery key. An unfinished earlier one
+    /// there is removed.
     ///
     /// # Errors
     /// If there is a ledger already, or the file system fails.
@@ -94,7 +99,7 @@ impl Restoring {
         founded.map(|(_, state)| state.branch().household)
     }
 
-    /// The blocks that were added so far, and those that follow.
+    /// A reader for the blocks that were added so far, and for those that are added later.
     pub fn taken(&self) -> RestoredBlocks {
         RestoredBlocks(self.store.reader())
     }
@@ -102,8 +107,8 @@ impl Restoring {
     /// Adds the next block.
     ///
     /// # Errors
-    /// [`NodeError::Unfit`] if it does not follow the chain; [`NodeError::OtherRecoveryKey`] if it
-    /// founds a household with another recovery key; or the ledger cannot be written.
+    /// [`NodeError::Unfit`] if it does not follow the chain; [`NodeError::OtherRecoveryKey`] if it founds a household
+    /// with another recovery key; or the ledger cannot be written.
     pub fn take(&mut self, block: &Arc<Block>) -> Result<(), NodeError> {
         let unfit = |refusal| NodeError::Unfit {
             height: block.height(),
@@ -122,8 +127,8 @@ impl Restoring {
         Ok(())
     }
 
-    /// Founds another household with the same recovery key, because the first block of the old one is lost. Its
-    /// founder is a device that exists nowhere, so this one continues it as after any restore.
+    /// Founds another household with the same recovery key, because the first block of the old household is lost. The
+    /// founder is a device that exists nowhere, so this device continues the household as after any restore.
     ///
     /// # Errors
     /// As [`Restoring::take`].
@@ -134,8 +139,8 @@ impl Restoring {
         self.take(&block)
     }
 
-    /// The register with the bucket's vote on the next block, if the bucket has a vote. A block is
-    /// stored a moment after it is decided, so the last one may exist only there.
+    /// The register with the backup's vote on the next block, if the backup has a vote. A block is stored a moment
+    /// after it is decided, so the last one may exist only there.
     pub fn last_vote(&self) -> Option<LastVote> {
         let (_, state) = self.founded.as_ref()?;
         let voter = state.configuration().bucket()?;
@@ -148,13 +153,13 @@ impl Restoring {
         Some(LastVote { name, voter, key })
     }
 
-    /// Adds the block that the bucket has accepted, if it was decided. The device that proposed it
-    /// has accepted it, too, and these two are a majority of up to three voters. With more voters
-    /// this is unknown, and the household may have decided another block.
+    /// Adds the block in the backup's `register`, if it is certain that the block was decided.
+    ///
+    /// The block's proposer has accepted it too, and the proposer and the backup are a majority of up to three voters.
+    /// With more voters, the household may have decided another block.
     ///
     /// # Errors
-    /// [`NodeError::Unreadable`] if `register` is not such a vote; otherwise as
-    /// [`Restoring::take`].
+    /// [`NodeError::Unreadable`] if `register` is not such a vote; otherwise as [`Restoring::take`].
     pub fn take_voted(&mut self, vote: &LastVote, register: Bytes) -> Result<Voted, NodeError> {
         let height = vote.key.height;
         let register = Register::decode(vote.key, register);
@@ -168,21 +173,23 @@ impl Restoring {
         let mut after = state.clone();
         let applied = after.apply(&block);
         applied.map_err(|refusal| NodeError::Unfit { height, refusal })?;
-        let two = [ballot.proposer.device, vote.voter];
-        let decide = |state: &ChainState| {
+        let known_acceptors = [ballot.proposer.device, vote.voter];
+        let are_majority = |state: &ChainState| {
             let voters: Vec<_> = state.configuration().voters().collect();
-            let those = voters.iter().filter(|one| two.contains(one));
-            those.count() * 2 > voters.len()
+            let accepting = voters
+                .iter()
+                .filter(|voter| known_acceptors.contains(voter));
+            accepting.count() * 2 > voters.len()
         };
-        if !decide(state) || !decide(&after) {
+        // A block that changes the voters needs a majority of the old ones and of the new ones.
+        if !are_majority(state) || !are_majority(&after) {
             return Ok(Voted::Open);
         }
         self.take(&block)?;
         Ok(Voted::Decided)
     }
 
-    /// Checks that this recovery key belongs to the household that `block` founds, before any file
-    /// is created.
+    /// Checks that this recovery key belongs to the household that `block` founds, before any file is created.
     ///
     /// # Errors
     /// As [`Restoring::take`].
@@ -190,8 +197,8 @@ impl Restoring {
         founded_with(recovery, block).map(drop)
     }
 
-    /// Turns this folder into that of a new device, called `device`, which has the ledger and does
-    /// not belong to the household yet.
+    /// Turns this folder into that of a new device, called `device`, which has the ledger and does not belong to the
+    /// household yet.
     ///
     /// # Errors
     /// If no block was added, the name is invalid, the key was replaced, or the file system fails.
@@ -205,6 +212,7 @@ impl Restoring {
         } else {
             identity::create(root)?
         };
+        // The chain does not list this device yet. The saved members do, so that its ledger can be opened.
         let me = Member::new(device.to_owned(), key.verifying_key(), Role::Observer);
         let members = state.configuration().members().cloned();
         let members = Configuration::new(members.chain([me]));
@@ -213,7 +221,7 @@ impl Restoring {
         identity::save_members(root, &members)?;
         identity::save_last_height(root, state.height())?;
         identity::mark_restored(root)?;
-        appear(root, self.store)?;
+        finish_draft(root, self.store)?;
         Ok(Restored {
             household: state.household().to_owned(),
             tip: Tip {
@@ -250,7 +258,8 @@ fn founded_with(recovery: &RecoveryKey, block: &Block) -> Result<ChainState, Nod
     Ok(state)
 }
 
-/// The key may be newer than the ledger, which then comes from an older disk.
+/// Checks that `recovery` is the chain's recovery key, or has replaced it. A key is newer than the ledger if the ledger
+/// comes from an older backup disk.
 fn expect_key(recovery: &RecoveryKey, state: &ChainState) -> Result<(), NodeError> {
     if recovery.earlier(state.recovery_key()).is_none() {
         let household = state.household().to_owned();

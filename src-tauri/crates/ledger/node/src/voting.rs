@@ -1,7 +1,8 @@
-//! Connects the event loop with the code that carries its questions to the household's bucket.
+//! Carries the engine's questions to the household's backup, and the backup's votes back to the event loop.
 //!
-//! This module does not know what a bucket is. It gets an implementation of [`Registers`], and runs
-//! the same acceptor on them that a device runs on its log.
+//! The backup feature calls [`Node::vote_for`] with an implementation of [`Registers`], so this module does not know
+//! whether the backup is a folder or a cloud. That call runs outside the event loop, which therefore never waits for a
+//! cloud. `acceptor` works out each vote, and `engine/backup_vote.rs` decides when to ask.
 
 mod acceptor;
 
@@ -20,14 +21,14 @@ use crate::node::Node;
 pub use acceptor::Acceptor;
 pub(crate) use acceptor::name;
 
-/// How often the bucket is checked while there are no questions for it.
+/// How often the backup is checked while there are no questions for it.
 const IDLE: Duration = Duration::from_secs(60);
 
 /// Maximum number of waiting questions. Each device repeats its question until it is answered.
 const QUESTIONS_MAX: usize = 16;
 
-/// The storage for a bucket's votes: objects that change only by compare-and-swap and are never
-/// deleted, beside the blocks of the ledger. Every reader sees a write as soon as it is complete.
+/// The storage for the backup's votes: objects that change only by compare-and-swap and are never deleted, beside the
+/// blocks of the ledger. Every reader sees a write as soon as it is complete.
 pub trait Registers: Send + Sync {
     /// Identifies the state of a register. Each state has a different one.
     type Version: Clone + Send + Sync;
@@ -40,9 +41,9 @@ pub trait Registers: Send + Sync {
         name: &str,
     ) -> impl Future<Output = Result<Option<(Bytes, Self::Version)>, Self::Error>> + Send;
 
-    /// Replaces a register's contents if they still have the version `expected` (`None`: if it was
-    /// never written). Returns the new version, or `None` if they differ. After an error the
-    /// contents may have been replaced, or may still be replaced later.
+    /// Replaces a register's contents if they still have the version `expected` (`None`: if it was never written).
+    /// Returns the new version, or `None` if they differ. After an error the contents may have been replaced, or may
+    /// still be replaced later.
     fn swap(
         &self,
         name: &str,
@@ -57,7 +58,7 @@ pub trait Registers: Send + Sync {
     fn end(&self) -> impl Future<Output = Result<Height, Self::Error>> + Send;
 }
 
-/// Why the bucket has not voted.
+/// Why the backup has not voted.
 #[derive(Debug, thiserror::Error)]
 pub enum VoteError<E: fmt::Display> {
     /// Its store failed.
@@ -83,52 +84,56 @@ pub enum VoteError<E: fmt::Display> {
     },
 }
 
-/// An event for the event loop.
-pub(crate) enum BucketEvent {
+/// What [`Node::vote_for`] reports to the event loop about the backup with this id.
+pub(crate) enum BackupEvent {
+    /// The backup can be asked through this channel.
     Up(DeviceId, mpsc::Sender<Question>),
-    Said(DeviceId, Message<Ledger>),
+    /// The backup has answered a question.
+    Answered(DeviceId, Message<Ledger>),
+    /// The backup can no longer be asked, with the reason if there is one.
     Down(DeviceId, Option<String>),
 }
 
-/// The event loop's side.
-pub(crate) struct BucketChannel {
-    words: mpsc::UnboundedReceiver<BucketEvent>,
+/// The event loop's end of the channels to and from [`Node::vote_for`].
+pub(crate) struct BackupChannel {
+    events: mpsc::UnboundedReceiver<BackupEvent>,
+    /// The backup's id and the channel for questions, while it can be asked.
     serving: Option<(DeviceId, mpsc::Sender<Question>)>,
 }
 
-impl BucketChannel {
-    pub(crate) fn new() -> (mpsc::UnboundedSender<BucketEvent>, Self) {
-        let (sender, words) = mpsc::unbounded_channel();
+impl BackupChannel {
+    pub(crate) fn new() -> (mpsc::UnboundedSender<BackupEvent>, Self) {
+        let (sender, events) = mpsc::unbounded_channel();
         let serving = None;
-        (sender, Self { words, serving })
+        (sender, Self { events, serving })
     }
 
     /// The next event. Never returns if there can be no more.
-    pub(crate) async fn next(&mut self) -> BucketEvent {
-        match self.words.recv().await {
-            Some(word) => word,
+    pub(crate) async fn next(&mut self) -> BackupEvent {
+        match self.events.recv().await {
+            Some(event) => event,
             None => std::future::pending().await,
         }
     }
 
-    /// Translates an event for the ledger.
-    pub(crate) fn translate(&mut self, word: BucketEvent) -> Event {
-        match word {
-            BucketEvent::Up(bucket, questions) => {
-                self.serving = Some((bucket, questions));
-                Event::BucketUp(bucket)
+    /// Notes whether the backup can be asked, and returns the event for the engine.
+    pub(crate) fn translate(&mut self, event: BackupEvent) -> Event {
+        match event {
+            BackupEvent::Up(backup, questions) => {
+                self.serving = Some((backup, questions));
+                Event::BucketUp(backup)
             }
-            BucketEvent::Said(bucket, message) => Event::BucketSaid(bucket, message),
-            BucketEvent::Down(bucket, trouble) => {
+            BackupEvent::Answered(backup, message) => Event::BucketSaid(backup, message),
+            BackupEvent::Down(backup, trouble) => {
                 self.serving = None;
-                Event::BucketDown(bucket, trouble)
+                Event::BucketDown(backup, trouble)
             }
         }
     }
 
-    /// The bucket that can be asked.
+    /// The backup that can be asked.
     pub(crate) fn up(&self) -> Option<DeviceId> {
-        self.serving.as_ref().map(|(bucket, _)| *bucket)
+        self.serving.as_ref().map(|(backup, _)| *backup)
     }
 
     /// Sends a question. If the queue is full, the question is lost, as any message may be.
@@ -139,71 +144,72 @@ impl BucketChannel {
     }
 }
 
-/// Notifies the event loop when its questions are no longer carried to the bucket.
-struct BucketTransport {
-    words: mpsc::UnboundedSender<BucketEvent>,
-    bucket: DeviceId,
+/// Sends events to the event loop, and reports the backup as down when it is dropped. So the engine stops counting on
+/// the backup even if the future of [`Node::vote_for`] is cancelled.
+struct BackupReporter {
+    events: mpsc::UnboundedSender<BackupEvent>,
+    backup: DeviceId,
     trouble: Option<String>,
 }
 
-impl BucketTransport {
-    /// The event loop may have ended.
-    fn say(&self, word: BucketEvent) {
-        drop(self.words.send(word));
+impl BackupReporter {
+    /// Sends an event. It is dropped if the event loop has ended.
+    fn report(&self, event: BackupEvent) {
+        drop(self.events.send(event));
     }
 }
 
-impl Drop for BucketTransport {
+impl Drop for BackupReporter {
     fn drop(&mut self) {
         let trouble = self.trouble.take();
-        self.say(BucketEvent::Down(self.bucket, trouble));
+        self.report(BackupEvent::Down(self.backup, trouble));
     }
 }
 
 impl Node {
-    /// The bucket that has a vote in the household, or is to get one. [`Node::watch_household`]
-    /// notifies of changes.
+    /// The backup that has a vote in the household, or is to get one. [`Node::watch_household`] notifies of changes.
     pub fn bucket_voter(&self) -> Option<DeviceId> {
-        self.published.bucket()
+        self.published.backup_voter()
     }
 
-    /// Shows the reason why the household's bucket cannot be asked.
-    pub fn bucket_is_away(&self, bucket: DeviceId, trouble: String) {
-        let words = self.words.clone();
+    /// Reports that the household's backup cannot be asked for its vote. The status shows `trouble` as the reason.
+    pub fn bucket_is_away(&self, backup: DeviceId, trouble: String) {
+        let events = self.backup_events.clone();
         let trouble = Some(trouble);
-        drop(BucketTransport {
-            words,
-            bucket,
+        // Dropping the reporter sends the event.
+        drop(BackupReporter {
+            events,
+            backup,
             trouble,
         });
     }
 
-    /// Carries this device's questions to the household's bucket, and its votes back, until an
-    /// error occurs or the future is dropped.
+    /// Carries this device's questions to the household's backup, and its votes back, until an error occurs or the
+    /// future is dropped.
     ///
     /// # Errors
     /// An error of the store, or of the data in it.
     pub async fn vote_for<R: Registers>(
         &self,
-        bucket: DeviceId,
+        backup: DeviceId,
         registers: R,
     ) -> Result<(), VoteError<R::Error>> {
-        let mut acceptor = Acceptor::new(bucket, registers);
+        let mut acceptor = Acceptor::new(backup, registers);
         acceptor.is_there().await?;
-        let (asked, mut questions) = mpsc::channel(QUESTIONS_MAX);
-        let mut bucket_transport = BucketTransport {
-            words: self.words.clone(),
-            bucket,
+        let (question_sender, mut questions) = mpsc::channel(QUESTIONS_MAX);
+        let mut reporter = BackupReporter {
+            events: self.backup_events.clone(),
+            backup,
             trouble: None,
         };
-        bucket_transport.say(BucketEvent::Up(bucket, asked));
+        reporter.report(BackupEvent::Up(backup, question_sender));
         loop {
             let question = tokio::select! {
                 question = questions.recv() => question,
                 () = sleep(IDLE) => match acceptor.is_there().await {
                     Ok(()) => continue,
                     Err(error) => {
-                        bucket_transport.trouble = Some(error.to_string());
+                        reporter.trouble = Some(error.to_string());
                         return Err(error);
                     }
                 },
@@ -211,12 +217,12 @@ impl Node {
             let Some(question) = question else {
                 return Ok(());
             };
-            for question in latest(question, &mut questions) {
+            for question in latest_questions(question, &mut questions) {
                 match acceptor.answer(&question).await {
-                    Ok(Some(message)) => bucket_transport.say(BucketEvent::Said(bucket, message)),
+                    Ok(Some(message)) => reporter.report(BackupEvent::Answered(backup, message)),
                     Ok(None) => {}
                     Err(error) => {
-                        bucket_transport.trouble = Some(error.to_string());
+                        reporter.trouble = Some(error.to_string());
                         return Err(error);
                     }
                 }
@@ -225,9 +231,12 @@ impl Node {
     }
 }
 
-/// The last waiting question about a vote and the last one of a read. Earlier questions are
-/// obsolete or will be repeated.
-fn latest(first: Question, more: &mut mpsc::Receiver<Question>) -> impl Iterator<Item = Question> {
+/// Empties the queue, and returns only the last question about a vote and the last question of a read. Earlier
+/// questions are obsolete or will be repeated.
+fn latest_questions(
+    first: Question,
+    more: &mut mpsc::Receiver<Question>,
+) -> impl Iterator<Item = Question> {
     let mut vote = None;
     let mut read = None;
     let mut next = Some(first);

@@ -1,6 +1,9 @@
-//! Announces this device by UDP broadcast, for networks that pass no multicast.
+//! The part of `discovery` that uses UDP broadcast, for networks that pass no multicast.
 //!
-//! A packet is [`PREFIX`], a byte for its kind, the device's id, and its port. The IP address is the sender's.
+//! A member that misses another member broadcasts an announcement, and the members that receive it reply. Both sides
+//! then know each other's address. A new device broadcasts a question, to which every device replies.
+//!
+//! A packet is [`PREFIX`], a byte for its kind, the device's id, and its TCP port. The IP address is the sender's.
 
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
@@ -17,10 +20,12 @@ pub(super) const PORT: u16 = 8788;
 
 const PREFIX: &[u8] = b"kinfolio";
 
-/// The kinds of packets. Only members get a reply to an announcement.
+/// The kind of packet with which a member looks for other members. Only a member gets a reply to it.
 const ANNOUNCEMENT: u8 = 0;
+/// The kind of packet that answers an announcement or a question. It is sent only to the device that asked.
 const REPLY: u8 = 1;
-/// A new device asks who is there. Version 0.4 takes that for a stranger's reply, and ignores it.
+/// The kind of packet with which a new device asks who is there. Version 0.4 takes it for a stranger's reply, and
+/// ignores it.
 const QUESTION: u8 = 2;
 
 /// A question is repeated, because Wi-Fi loses broadcasts.
@@ -36,12 +41,12 @@ pub(super) struct Broadcast {
 
 impl Broadcast {
     /// Listens at `at`, which other libraries on this machine may share.
-    pub(super) fn bind(at: SocketAddr, device: DeviceId, port: u16) -> io::Result<Self> {
+    pub(super) fn bind(address: SocketAddr, device: DeviceId, port: u16) -> io::Result<Self> {
         let socket = Socket::new(Domain::IPV4, Type::DGRAM, None)?;
         socket.set_reuse_address(true)?;
         socket.set_broadcast(true)?;
         socket.set_nonblocking(true)?;
-        socket.bind(&at.into())?;
+        socket.bind(&address.into())?;
         Ok(Self {
             socket: UdpSocket::from_std(socket.into())?,
             device,
@@ -54,18 +59,21 @@ impl Broadcast {
         self.send_to_all(local.ip(), ANNOUNCEMENT);
     }
 
+    /// Broadcasts a packet in the network that has the address `from`, or in all networks if `from` is unspecified.
     fn send_to_all(&self, from: IpAddr, kind: u8) {
         for own in own_networks().filter(|own| !own.is_loopback()) {
             if from.is_unspecified() || from == own.ip {
-                let all: Ipv4Addr = own.ip | !own.netmask;
-                self.send((all, PORT).into(), kind);
+                let broadcast_ip: Ipv4Addr = own.ip | !own.netmask;
+                self.send((broadcast_ip, PORT).into(), kind);
             }
         }
     }
 
-    /// Asks all devices in the local networks for a reply, again and again, and passes on each reply.
+    /// Asks all devices in the local networks for a reply every `ASK_EVERY`, and passes each reply to `found`. Returns
+    /// only if the socket cannot be opened.
     pub(super) async fn ask_all(mut found: impl FnMut(Contact)) -> io::Result<()> {
         let any = Ipv4Addr::UNSPECIFIED;
+        // The asking device does not listen yet, so its packets have a placeholder for the id and the port.
         let asking = Self::bind((any, 0).into(), DeviceId([0; 16]), 0)?;
         let mut ticks = tokio::time::interval(ASK_EVERY);
         loop {
@@ -83,8 +91,9 @@ impl Broadcast {
         }
     }
 
-    /// The next announcement of another member. It gets a reply, which some firewalls let in although they drop
-    /// broadcasts.
+    /// Waits for the next announcement or reply of another member, and answers questions in the meantime.
+    ///
+    /// An announcement gets a reply, which some firewalls let in although they drop broadcasts.
     pub(super) async fn next(&self, is_member: impl Fn(DeviceId) -> bool) -> Contact {
         let mut packet = [0; 64];
         loop {
@@ -95,7 +104,8 @@ impl Broadcast {
                 continue;
             };
             if kind == QUESTION {
-                // Multicast tells the local network the same. A port that a router forwards must tell nobody else.
+                // The reply reveals this device's id and port, which multicast shows to the local network anyway. If a
+                // router forwards the UDP port, senders from outside must not learn them.
                 if is_local(from.ip()) {
                     self.send(from, REPLY);
                 }
@@ -110,6 +120,7 @@ impl Broadcast {
     }
 }
 
+/// The IPv4 address and netmask of each interface of this machine.
 fn own_networks() -> impl Iterator<Item = Ifv4Addr> {
     let interfaces = if_addrs::get_if_addrs().unwrap_or_default().into_iter();
     interfaces.filter_map(|interface| match interface.addr {
@@ -118,12 +129,14 @@ fn own_networks() -> impl Iterator<Item = Ifv4Addr> {
     })
 }
 
+/// Whether `sender` is in the same subnet as one of this machine's interfaces.
 fn is_local(sender: IpAddr) -> bool {
     own_networks()
         .any(|own| matches!(sender, IpAddr::V4(ip) if ip & own.netmask == own.ip & own.netmask))
 }
 
-/// Later versions may append fields.
+/// The kind, the device's id and the TCP port in a packet. Further bytes are ignored, because later versions may append
+/// fields.
 fn parse(packet: &[u8]) -> Option<(u8, DeviceId, u16)> {
     let (kind, rest) = packet.strip_prefix(PREFIX)?.split_first()?;
     let (device, rest) = rest.split_first_chunk()?;

@@ -1,4 +1,5 @@
-//! Announces this device and finds others by multicast DNS.
+//! The part of `discovery` that uses multicast DNS. Each device registers a service whose name is its id, and browses
+//! for the services of other devices.
 
 use std::net::{IpAddr, SocketAddr};
 
@@ -23,11 +24,11 @@ impl Multicast {
         let ip = local.ip();
         let port = local.port();
         let host = format!("kinfolio-{}.local.", &name[..8]);
-        let all = ip.is_unspecified();
-        let ips = if all { Vec::new() } else { vec![ip] };
+        let is_wildcard = ip.is_unspecified();
+        let ips = if is_wildcard { Vec::new() } else { vec![ip] };
         let no_properties: &[(&str, &str)] = &[];
         let mut info = ServiceInfo::new(SERVICE, &name, &host, &ips[..], port, no_properties)?;
-        if all {
+        if is_wildcard {
             // The daemon follows changes of the machine's addresses and announces the new ones.
             info = info.enable_addr_auto();
         }
@@ -36,7 +37,8 @@ impl Multicast {
         Ok(Self { daemon, found })
     }
 
-    /// Passes on each device that announces itself. This one announces nothing.
+    /// Passes each device that announces itself to `found`, without announcing this device. Returns only if the mDNS
+    /// daemon cannot be started.
     pub(super) async fn listen(mut found: impl FnMut(Contact)) -> Result<(), mdns_sd::Error> {
         let daemon = ServiceDaemon::new()?;
         let listening = Self {
@@ -63,20 +65,20 @@ impl Multicast {
 
 impl Drop for Multicast {
     fn drop(&mut self) {
-        // The goodbye is sent without waiting for the result.
+        // The daemon withdraws the announcement as it shuts down. Nothing waits for that.
         let _ = self.daemon.shutdown();
     }
 }
 
-/// Parses an announcement. `None` if it is not one of ours.
+/// The device and the addresses in an mDNS service. `None` if the service's name is not a device id.
 fn contact(service: &ResolvedService) -> Option<Contact> {
     let name = service.fullname.strip_suffix(SERVICE)?.strip_suffix('.')?;
     let device = name.parse().ok()?;
     let addresses = service.addresses.iter().map(mdns_sd::ScopedIp::to_ip_addr);
     // A link-local address is useless without its zone.
-    let fits = |ip: &IpAddr| !matches!(ip, IpAddr::V6(v6) if v6.is_unicast_link_local());
+    let is_usable = |ip: &IpAddr| !matches!(ip, IpAddr::V6(v6) if v6.is_unicast_link_local());
     let mut addresses: Vec<_> = addresses
-        .filter(fits)
+        .filter(is_usable)
         .map(|ip| SocketAddr::new(ip, service.port))
         .collect();
     addresses.sort_by_key(|address| (address.ip().is_loopback(), address.is_ipv6()));

@@ -1,4 +1,8 @@
-//! Carries out the replica's outputs in order: first persist, then send once it is durable.
+//! Runs the consensus replica and carries out its outputs: appends votes to the log, sends messages, builds blocks and
+//! applies decided ones. Every input of the replica goes through `Engine::drive`.
+//!
+//! The replica has no disk and no network, and knows blocks only as values. This module connects it to the rest of the
+//! engine, and converts between its types and those of the log.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -19,8 +23,8 @@ impl<S: Store> Engine<S> {
             for output in self.replica.step(clock.now, input) {
                 match output {
                     Output::Persist(lsn, record) => self.persist(lsn, record)?,
-                    Output::Send { to, message } if self.is_bucket(to) => {
-                        self.ask_bucket(clock.now, message);
+                    Output::Send { to, message } if self.is_backup(to) => {
+                        self.queue_for_backup(clock.now, message);
                     }
                     Output::Send { to, message } => self.send(to, PeerMessage::Synod(message)),
                     Output::Build { .. } => {
@@ -28,18 +32,19 @@ impl<S: Store> Engine<S> {
                         inputs.push_back(Input::Propose(block));
                     }
                     Output::Decide { block, .. } => {
-                        let cut_at_fork = self.decided(clock, &block)?;
-                        inputs.extend(cut_at_fork.into_iter().map(Input::Away));
+                        let left_behind = self.decided(clock, &block)?;
+                        inputs.extend(left_behind.into_iter().map(Input::Away));
                         inputs.push_back(Input::WantToBid(self.has_edits_to_propose()));
                         inputs.push_back(Input::Begin(self.begin_next()?));
                     }
                     Output::Outbid { .. } => {
                         self.counts.duels += 1;
+                        // The winner of the ballot can include this device's edits.
                         self.send_again();
                     }
                     Output::Behind { device, .. } => self.send_tip(device),
-                    // What the bucket has accepted is settled height by height.
-                    Output::Missing { device, .. } if self.is_bucket(device) => {}
+                    // The backup sends no blocks on request. What it has accepted is settled height by height.
+                    Output::Missing { device, .. } if self.is_backup(device) => {}
                     Output::Missing { device, height } => self.catch_up.want(device, height),
                     Output::Readable { read, height } => self.actions.push(Action::Readable {
                         ticket: read,
@@ -65,9 +70,10 @@ impl<S: Store> Engine<S> {
         if self.replica_wake_at.is_some_and(|at| at <= clock.now) {
             self.replica_wake_at = None;
         }
-        self.catch_up_with_votes(clock)
+        self.retry_early_accept(clock)
     }
 
+    /// Appends a vote of the replica to the log. The replica learns later, by `lsn`, that the vote is durable.
     pub(super) fn persist(&mut self, lsn: Lsn, record: Record<Ledger>) -> Result<(), NodeError> {
         self.start_incarnation()?;
         let record = match record {
@@ -77,7 +83,7 @@ impl<S: Store> Engine<S> {
             },
             Record::Accepted { ballot, block } => {
                 self.accepted_here.insert(block.hash());
-                self.notice_bucket(&block);
+                self.note_joining_backup(&block);
                 store::Record::Accepted {
                     ballot: ballot_out(ballot),
                     block,
@@ -97,8 +103,8 @@ impl<S: Store> Engine<S> {
                 .append(&store::Record::Incarnation(incarnation))?;
             // If the log does not record the missing votes yet, it does from here on.
             if self.missing_votes == MissingVotes::Unknown {
-                let forgotten = store::Record::MissingVotes(MissingVotes::Unknown);
-                self.store.append(&forgotten)?;
+                let missing_votes = store::Record::MissingVotes(MissingVotes::Unknown);
+                self.store.append(&missing_votes)?;
             }
             self.incarnation_written = true;
             self.durable.incarnation_written();
@@ -106,8 +112,10 @@ impl<S: Store> Engine<S> {
         Ok(())
     }
 
-    /// Handles a decided block, which was built here or checked on arrival. Returns the devices
-    /// that are no longer within reach because the block starts an epoch.
+    /// Applies a decided block, which was built here or checked on arrival: appends it to the log, advances the chain,
+    /// and answers the callers whose edits are in it.
+    ///
+    /// Returns the devices that no longer count as within reach, because the block starts an epoch.
     pub(super) fn decided(
         &mut self,
         clock: Clock,
@@ -121,59 +129,64 @@ impl<S: Store> Engine<S> {
             self.start_incarnation()?;
             self.store
                 .append(&store::Record::Learned(Arc::clone(block)))?;
-            self.durable.learned();
+            self.durable.request_sync();
         }
-        let members = self.state.config_hash();
+        // These three describe the chain before the block.
+        let config_hash_before = self.state.config_hash();
         let me = self.state.configuration().member(self.me.device);
-        let voted = me.is_some_and(|me| matches!(me.role, Role::Voter | Role::Silent));
-        let overtaken = self.overtaken_in(block);
+        let was_voter = me.is_some_and(|me| matches!(me.role, Role::Voter | Role::Silent));
+        let void_change = self.change_to_write_again(block);
         let followed = self.state.follow(block);
-        let judged = followed.map_err(|refusal| NodeError::Unfit { height, refusal })?;
+        let task_outcomes = followed.map_err(|refusal| NodeError::Unfit { height, refusal })?;
         self.accepted_here.clear();
-        self.forget_newcomer();
+        self.forget_joining_backup();
         self.counts.blocks += 1;
         if block.batches().iter().any(|batch| batch.author == self.me) {
             self.own.wrote_at = height;
         }
         self.note_authors(block);
-        let before = (self.mempool.stored(), self.mempool.own_edits());
-        let told = self.mempool.settle(block, &self.state, &judged);
-        if self.own.has_more && before != (self.mempool.stored(), self.mempool.own_edits()) {
+        let (stored_before, own_edits_before) = (self.mempool.stored(), self.mempool.own_edits());
+        let receipts = self.mempool.settle(block, &self.state, &task_outcomes);
+        let has_progressed =
+            self.mempool.stored() != stored_before || self.mempool.own_edits() != own_edits_before;
+        // Batches that did not fit into the last message may fit into the next one.
+        if self.own.has_more && has_progressed {
             self.send_again();
         }
-        if let Some((change, edit)) = overtaken
-            && told.iter().all(|(_, receipt)| receipt.first != edit)
+        if let Some((change, edit)) = void_change
+            && receipts.iter().all(|(_, receipt)| receipt.first != edit)
         {
-            // No user waits for the answer that this change is void, so nobody else would write it
-            // again.
+            // No caller waits for this change, so nobody else would notice that it is void and write it again.
             self.write_again(clock, change)?;
         }
-        let told = told.into_iter();
+        let receipts = receipts.into_iter();
         self.actions
-            .extend(told.map(|(ticket, receipt)| Action::Acknowledge(ticket, receipt)));
-        if before.0 > 0 && self.mempool.stored() == 0 {
+            .extend(receipts.map(|(ticket, receipt)| Action::Acknowledge(ticket, receipt)));
+        if stored_before > 0 && self.mempool.stored() == 0 {
             // The pending log is deleted now, and the blocks become this device's only copy of its edits.
             self.store.sync()?;
         }
         self.store.settle(&self.state)?;
-        if self.state.config_hash() != members {
-            self.keep_trusting();
+        if self.state.config_hash() != config_hash_before {
+            self.update_trusted();
             if self.state.is_removed(self.me.device) {
                 self.be_removed();
             }
             self.forget_strangers(clock)?;
-            // A device whose vote was needed for this decision may soon be gone.
-            self.durable.learned();
+            // A device whose vote was needed for this decision may soon be gone, so the decision must become durable
+            // here.
+            self.durable.request_sync();
         }
-        // A device that changes to another branch says so in its hello. A tip of the new branch
-        // that arrives before would look like a fork.
+        // Observers are not told of an epoch here. A device that changes to another branch says so in its hello, and a
+        // tip of the new branch that arrived earlier would look like a conflicting block.
         if block.header().proposer == self.me && block.epoch().is_none() {
             self.notify_observers(block);
         }
-        self.begin_branch(block, voted)
+        self.begin_branch(block, was_voter)
     }
 }
 
+/// Converts the chain's type for a device in one incarnation to the replica's type.
 pub(super) fn proposer(owner: Owner) -> Proposer<Ledger> {
     Proposer {
         device: owner.device,
@@ -181,6 +194,7 @@ pub(super) fn proposer(owner: Owner) -> Proposer<Ledger> {
     }
 }
 
+/// Converts a stored ballot to the replica's type.
 pub(crate) fn ballot_in(ballot: store::Ballot) -> Ballot<Ledger> {
     Ballot {
         round: ballot.round,
@@ -188,6 +202,7 @@ pub(crate) fn ballot_in(ballot: store::Ballot) -> Ballot<Ledger> {
     }
 }
 
+/// Converts a ballot of the replica to the stored type.
 pub(crate) fn ballot_out(ballot: Ballot<Ledger>) -> store::Ballot {
     let Proposer {
         device,

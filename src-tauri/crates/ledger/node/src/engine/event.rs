@@ -1,4 +1,7 @@
-//! Inputs and outputs of the engine.
+//! The types that pass between the engine and its runner: events go in, and actions come out. The status types that the
+//! engine reports are here too.
+//!
+//! In the names of variants, `Bucket` means the household's backup as a voter.
 
 use std::collections::BTreeSet;
 
@@ -8,7 +11,7 @@ use kinfolio_chain::{DeviceId, EpochId, Height};
 use kinfolio_consensus::{Message, Micros};
 use kinfolio_transport::{Ledger, PeerMessage, RefusalCode};
 
-use super::bucket::Question;
+use super::backup_vote::Question;
 use super::durable::Mark;
 use super::epoch::EpochReason;
 use crate::mempool::{Receipt, Ticket};
@@ -46,11 +49,11 @@ pub enum Event {
         /// The task, and what to do with it.
         task: Task,
     },
-    /// A device is within reach.
+    /// A connection to this peer has been opened.
     Up(DeviceId),
-    /// A device is within reach, as it already was for an earlier incarnation in the same process.
+    /// A connection to this peer is still open from an earlier incarnation in the same process.
     StillUp(DeviceId),
-    /// A device is no longer within reach.
+    /// The last connection to this peer has been closed.
     Down(DeviceId),
     /// A device sent a message.
     Received {
@@ -59,19 +62,19 @@ pub enum Event {
         /// The message.
         message: PeerMessage,
     },
-    /// The complete list of voters that a device has not heard from for so long that, in its view,
-    /// they may stop counting.
+    /// The complete list of voters that a device has not heard from for so long that, in its view, they may stop
+    /// counting.
     Misses {
         /// The device that reports this.
         device: DeviceId,
         /// The voters that it misses.
         voters: BTreeSet<DeviceId>,
     },
-    /// The household's bucket can be asked for its vote.
+    /// The household's backup can be asked for its vote.
     BucketUp(DeviceId),
-    /// The bucket voted, or reported its votes.
+    /// The backup has answered a question: it has voted, or reported its votes.
     BucketSaid(DeviceId, Message<Ledger>),
-    /// The bucket can no longer be asked, with the reason.
+    /// The backup can no longer be asked, with the reason.
     BucketDown(DeviceId, Option<String>),
     /// A device sent a message that cannot be read.
     Unreadable {
@@ -82,18 +85,17 @@ pub enum Event {
     },
     /// A connection attempt was rejected.
     Rejected,
-    /// A device rejects this one because the household has removed it.
+    /// This peer has rejected a connection, and says that the household has removed this device.
     ToldRemoved(DeviceId),
     /// Everything that was appended before [`Engine::begin_sync`] returned this mark is durable.
     Synced(Mark),
-    /// Start an epoch: continue without a quorum, which is lost for good. If there is a quorum,
-    /// nothing happens.
+    /// Start an epoch: continue without a quorum, which is lost for good. If there is a quorum, nothing happens.
     Recover {
         /// The ticket to answer.
         ticket: Ticket,
         /// Random bytes.
         nonce: [u8; 32],
-        /// Why this device may do that.
+        /// Why this device may start an epoch.
         right: EpochReason,
     },
     /// Report when this chain has everything that was acknowledged on any device before now.
@@ -115,17 +117,17 @@ pub enum Action {
         /// The message.
         message: PeerMessage,
     },
-    /// Evaluate this question against the bucket's stored votes, and report the answer with
-    /// [`Event::BucketSaid`]. It may be lost.
+    /// Evaluate this question against the backup's stored votes, and report the answer with [`Event::BucketSaid`]. It
+    /// may be lost.
     AskBucket(Box<Question>),
-    /// The edits of this ticket are safe.
+    /// The edits of this ticket are durable: decided, or stored as pending.
     Acknowledge(Ticket, Receipt),
     /// The epoch of this ticket has started.
     EpochStart {
         /// The ticket to answer.
         ticket: Ticket,
-        /// The epoch and the height of its first block. `None` if a quorum is within reach, so that
-        /// no epoch was started.
+        /// The epoch and the height of its first block. `None` if a quorum is within reach, so that no epoch was
+        /// started.
         begun: Option<(EpochId, Height)>,
     },
     /// The read of this ticket can be answered from the current chain.
@@ -149,18 +151,20 @@ pub enum Action {
 /// Whether this device may vote.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum VotingStatus {
-    /// It may vote.
+    /// This device may vote.
     Good,
-    /// Not yet: its log has lost votes, and the other devices are helping to repair it.
+    /// The log has lost votes. This device follows the chain, and votes only where they cannot matter.
     Healing,
-    /// No longer: another device uses its id. One of the two must join again with a new id.
+    /// Another process uses this device's id, so this one no longer votes. One of the two must join again with a new
+    /// id.
     Superseded {
         /// The device that noticed.
         by: DeviceId,
     },
-    /// No longer: it was removed from the household.
+    /// This device was removed from the household, and no longer votes.
     Removed,
-    /// No longer: others have different blocks than this device, and neither side has a majority.
+    /// Half of the voters have different blocks than this device, so neither side has a majority. This device no longer
+    /// votes.
     Forked {
         /// A height at which they differ.
         height: Height,
@@ -174,7 +178,7 @@ pub struct Counts {
     pub blocks: u64,
     /// Ballots started by this device.
     pub ballots: u64,
-    /// Ballots of this device that met a higher one.
+    /// Ballots of this device that were outbid by a higher ballot.
     pub duels: u64,
     /// Refused messages.
     pub refused: u64,

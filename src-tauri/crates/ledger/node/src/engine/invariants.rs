@@ -11,21 +11,24 @@ impl<S: Store> Engine<S> {
     /// # Errors
     /// The first rule that does not hold.
     pub fn check_invariants(&self) -> Result<(), &'static str> {
-        let signed = self.state.next_seq(self.me.device, self.me.incarnation);
-        let open = self.state.height() + 1;
-        let may_vote = matches!(self.standing, VotingStatus::Good | VotingStatus::Healing);
-        let waiting = self.own.unsigned.iter().flat_map(|(_, payloads)| payloads);
+        let next_seq_in_chain = self.state.next_seq(self.me.device, self.me.incarnation);
+        let open_height = self.state.height() + 1;
+        let may_vote = matches!(
+            self.voting_status,
+            VotingStatus::Good | VotingStatus::Healing
+        );
+        let unsigned = self.own.unsigned.iter().flat_map(|(_, payloads)| payloads);
         let rules = [
             (
-                self.durable.tip().0 < open,
+                self.durable.tip().0 < open_height,
                 "the durable part of the chain is longer than the chain",
             ),
             (
-                signed <= self.own.next_seq,
+                next_seq_in_chain <= self.own.next_seq,
                 "the chain has an edit of this incarnation that it has not signed",
             ),
             (
-                self.replica.accepted_height() <= open,
+                self.replica.accepted_height() <= open_height,
                 "there is a vote above the open height",
             ),
             (
@@ -33,7 +36,7 @@ impl<S: Store> Engine<S> {
                 "a device that has lost its vote still votes",
             ),
             (
-                self.own.unsigned_bytes == waiting.map(Payload::encoded_len).sum::<usize>(),
+                self.own.unsigned_bytes == unsigned.map(Payload::encoded_len).sum::<usize>(),
                 "the bytes of unsigned edits are counted wrong",
             ),
         ];

@@ -1,5 +1,12 @@
-//! What is known about the other devices: which ones are within reach, their incarnations, how far
-//! their logs reach, and whether that fits what was known before.
+//! What the engine knows about each peer: whether it is connected, its incarnation, how far its log reaches, and how
+//! many messages it has sent.
+//!
+//! A peer is *up* while a connection is open, and has *greeted* once its hello was accepted. Only a peer that has
+//! greeted takes part in the consensus.
+//!
+//! Each hello is compared with what the peer reported before. For example, a PC that reported block 900 as durable and
+//! now reports block 700 has had an old disk image put back. It has forgotten votes, so its hello is refused until it
+//! says so itself (`missing_votes`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,72 +14,76 @@ use kinfolio_chain::{BlockHash, ChainState, DeviceId, Height, Incarnation};
 use kinfolio_consensus::Micros;
 use kinfolio_transport::{Hello, Sighting};
 
-/// The rate limit of a device in messages, both per second and as a burst. It is far above what the
-/// consensus needs at full speed.
-const ALLOWANCE: u64 = 20_000;
+/// The rate limit of a device in messages, both per second and as a burst. It is far above what the consensus needs at
+/// full speed.
+const MESSAGES_PER_S: u64 = 20_000;
 
-/// How often a device is told that it exceeds the limit.
-const TELL_AGAIN: Micros = 1_000_000;
+/// How often a peer is warned that it exceeds the rate limit.
+const WARN_EVERY: Micros = 1_000_000;
 
 /// What is known about one device.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Peer {
+    /// Whether a connection is open.
     up: bool,
+    /// Whether a hello from this branch was accepted on the open connection. For the backup: whether it can be asked.
     greeted: bool,
-    /// Whether its log holds all its votes.
+    /// Whether the peer's log holds all its votes.
     has_all_votes: bool,
     /// The latest incarnation that was seen.
     incarnation: Option<Incarnation>,
-    /// The end of its log, which was durable when it was reported.
+    /// The tip that the peer last reported.
     tip: Option<(Height, BlockHash)>,
-    /// The highest end that it ever reported as durable.
+    /// The height that the peer reported as durable in its last accepted hello.
     durable_height_max: Height,
-    /// How much of the rate limit it has used, in messages, and the time of that value.
-    said: u64,
-    said_at: Micros,
-    told_at: Option<Micros>,
-    /// Why this device and that one do not work together.
+    /// How much of the rate limit the peer had used at `load_at`, in messages.
+    load: u64,
+    load_at: Micros,
+    /// When the peer was last warned that it exceeds the rate limit.
+    warned_at: Option<Micros>,
+    /// Why this device and the peer do not work together, in words for the status.
     trouble: Option<String>,
-    /// Whether it runs the first released version.
+    /// Whether the peer runs the first released version.
     first_release: bool,
 }
 
-/// Whether messages of a device are accepted.
+/// Whether a message is within its sender's rate limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum PeerAccess {
-    Open,
-    /// The device exceeds its limit and the message is dropped. The value is whether to tell it.
-    Closed {
-        tell: bool,
+pub(super) enum RateLimit {
+    Within,
+    /// The message is dropped. `warn` says whether to tell the sender.
+    Exceeded {
+        warn: bool,
     },
 }
 
+/// All peers that this incarnation knows of.
 #[derive(Debug, Default)]
 pub(crate) struct Peers {
     known: BTreeMap<DeviceId, Peer>,
-    /// Devices that hold a different block than this one, and the height of that block.
-    disagree: BTreeMap<DeviceId, Height>,
+    /// The peers that hold a different block than this device, each with the lowest such height.
+    disagreeing: BTreeMap<DeviceId, Height>,
 }
 
-/// Whether the state of a device follows from its earlier state.
+/// Whether a peer's hello fits what the peer reported before.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Continuity {
-    /// It continues where it was.
+    /// The peer continues where it was.
     Continues,
-    /// It continues in a later incarnation, while an earlier one is still considered within reach.
-    /// The earlier one may be a process whose folder was copied.
+    /// The peer continues in a later incarnation, while an earlier one is still considered within reach. The earlier
+    /// incarnation may be a process whose folder was copied.
     Restarted,
-    /// A later hello of the same incarnation has arrived first, over another link.
+    /// A later hello of the same incarnation has arrived first, over another connection.
     Overtaken,
-    /// Its disk went back in time: it is behind what it had reported as durable, or in an
-    /// incarnation that had ended.
+    /// The peer's disk went back in time: the peer is behind what it had reported as durable, or in an incarnation that
+    /// had ended.
     WentBack,
-    /// Another device uses its id.
+    /// Two running processes use the peer's id.
     Cloned,
 }
 
 impl Peers {
-    /// What the chain shows about the authors of its edits.
+    /// Starts with the members, and with the last incarnation of each that has an edit in the chain.
     pub(super) fn of(state: &ChainState) -> Self {
         let members = state.configuration().members();
         let known = members.map(|member| {
@@ -99,100 +110,112 @@ impl Peers {
         }
     }
 
-    /// `device` follows another branch.
-    pub(super) fn part(&mut self, device: DeviceId) {
+    /// Notes that `device` is on another branch. It stays connected, but no longer counts as greeted.
+    pub(super) fn mark_other_branch(&mut self, device: DeviceId) {
         if let Some(peer) = self.known.get_mut(&device) {
             peer.greeted = false;
         }
     }
 
-    /// The chain changed to another branch after this height, so earlier reports of blocks above it
-    /// no longer count.
+    /// Notes that this chain has changed to another branch after the height `fork`. Earlier reports of blocks above
+    /// that height no longer count.
     pub(super) fn forked_at(&mut self, fork: Height) {
-        self.disagree.clear();
+        self.disagreeing.clear();
         for peer in self.known.values_mut() {
             peer.durable_height_max = peer.durable_height_max.min(fork);
             peer.trouble = None;
         }
     }
 
-    /// A bucket can be asked. It is not a device, so there is no link to it.
-    pub(super) fn store_is_up(&mut self, bucket: DeviceId) {
-        let peer = self.known.entry(bucket).or_default();
+    /// Notes that the backup can be asked. It counts as greeted but never as up, because no messages are sent to it
+    /// over a connection.
+    pub(super) fn backup_up(&mut self, backup: DeviceId) {
+        let peer = self.known.entry(backup).or_default();
         peer.greeted = true;
         peer.trouble = None;
     }
 
-    /// The bucket can no longer be asked.
-    pub(super) fn store_is_down(&mut self, bucket: DeviceId, trouble: Option<String>) {
-        let peer = self.known.entry(bucket).or_default();
+    /// The backup can no longer be asked.
+    pub(super) fn backup_down(&mut self, backup: DeviceId, trouble: Option<String>) {
+        let peer = self.known.entry(backup).or_default();
         peer.greeted = false;
         peer.trouble = trouble;
     }
 
-    /// Counts a message of `device` that costs as much as `weight` messages.
-    pub(super) fn hear(&mut self, device: DeviceId, now: Micros, weight: u64) -> PeerAccess {
+    /// Counts a message of `device` against the rate limit. The message costs as much as `weight` plain messages.
+    pub(super) fn count_message(
+        &mut self,
+        device: DeviceId,
+        now: Micros,
+        weight: u64,
+    ) -> RateLimit {
         let peer = self.known.entry(device).or_default();
-        let forgotten = now.saturating_sub(peer.said_at).saturating_mul(ALLOWANCE) / 1_000_000;
-        if forgotten > 0 {
-            peer.said = peer.said.saturating_sub(forgotten);
-            peer.said_at = now;
+        // This is a leaky bucket: the load drains by `MESSAGES_PER_S` each second.
+        let drained = now
+            .saturating_sub(peer.load_at)
+            .saturating_mul(MESSAGES_PER_S)
+            / 1_000_000;
+        if drained > 0 {
+            peer.load = peer.load.saturating_sub(drained);
+            peer.load_at = now;
         }
-        if peer.said + weight <= ALLOWANCE {
-            peer.said += weight;
-            return PeerAccess::Open;
+        if peer.load + weight <= MESSAGES_PER_S {
+            peer.load += weight;
+            return RateLimit::Within;
         }
-        let tell = peer.told_at.is_none_or(|at| at + TELL_AGAIN <= now);
-        if tell {
-            peer.told_at = Some(now);
+        let warn = peer.warned_at.is_none_or(|at| at + WARN_EVERY <= now);
+        if warn {
+            peer.warned_at = Some(now);
         }
-        PeerAccess::Closed { tell }
+        RateLimit::Exceeded { warn }
     }
 
     /// Adds the cost of an answer to `device`, which is known only once the answer exists.
     pub(super) fn charge(&mut self, device: DeviceId, weight: u64) {
         if let Some(peer) = self.known.get_mut(&device) {
-            peer.said += weight;
+            peer.load += weight;
         }
     }
 
-    /// What was seen of a device.
-    pub(super) fn observation(&self, device: DeviceId) -> Option<Sighting> {
+    /// What this device has seen of `device`. It is sent in the hello, so that `device` can tell whether its own disk
+    /// went back in time.
+    pub(super) fn sighting(&self, device: DeviceId) -> Option<Sighting> {
         let peer = self.known.get(&device)?;
         let height = peer.durable_height_max;
         let lives = peer.greeted;
-        let observation = |incarnation| Sighting {
+        let with_incarnation = |incarnation| Sighting {
             incarnation,
             height,
             lives,
         };
-        peer.incarnation.map(observation)
+        peer.incarnation.map(with_incarnation)
     }
 
-    /// Applies a hello, unless it contradicts what the device reported before. A device that says
-    /// that it lost votes may be behind.
-    pub(super) fn greeted(&mut self, device: DeviceId, hello: &Hello) -> Continuity {
+    /// Applies a hello, unless it contradicts what the device reported before. A device that says that it lost votes
+    /// may be behind.
+    pub(super) fn on_hello(&mut self, device: DeviceId, hello: &Hello) -> Continuity {
         let peer = self.known.entry(device).or_default();
-        let now = hello.incarnation;
+        let current = hello.incarnation;
         if let Some(before) = peer.incarnation {
-            let twin = now.counter == before.counter && now.nonce != before.nonce;
-            if twin && peer.greeted {
+            // One log never gives the same counter to two incarnations.
+            let is_twin = current.counter == before.counter && current.nonce != before.nonce;
+            if is_twin && peer.greeted {
                 return Continuity::Cloned;
             }
             let is_shorter = hello.has_all_votes && hello.height < peer.durable_height_max;
-            if is_shorter && now == before && peer.greeted {
+            if is_shorter && current == before && peer.greeted {
                 return Continuity::Overtaken;
             }
-            if twin || now < before || is_shorter {
+            if is_twin || current < before || is_shorter {
                 return Continuity::WentBack;
             }
         }
-        let restarted = peer.greeted && peer.incarnation.is_some_and(|before| before < now);
+        let restarted = peer.greeted && peer.incarnation.is_some_and(|before| before < current);
         peer.greeted = true;
         peer.trouble = None;
         peer.has_all_votes = hello.has_all_votes;
         peer.first_release = hello.first_release;
-        peer.incarnation = Some(now);
+        peer.incarnation = Some(current);
         peer.tip = Some((hello.height, hello.tip));
         peer.durable_height_max = hello.height;
         if restarted {
@@ -202,40 +225,43 @@ impl Peers {
         }
     }
 
-    /// The chain of `device` reaches this block.
-    pub(super) fn has_tip(&mut self, device: DeviceId, height: Height, hash: BlockHash) {
+    /// Notes the tip that `device` has reported.
+    pub(super) fn set_tip(&mut self, device: DeviceId, height: Height, hash: BlockHash) {
         if let Some(peer) = self.known.get_mut(&device) {
             peer.tip = Some((height, hash));
         }
     }
 
-    /// The chain of `device` equals this one as far as both reach.
+    /// Notes that the tip of `device` is a block of this chain, which ends any earlier disagreement.
     pub(super) fn agrees(&mut self, device: DeviceId, height: Height, hash: BlockHash) {
-        self.disagree.remove(&device);
-        self.has_tip(device, height, hash);
+        self.disagreeing.remove(&device);
+        self.set_tip(device, height, hash);
     }
 
-    /// This device and `device` do not work together until `device` sends a valid hello.
+    /// Notes why this device and `device` do not work together. The next valid hello of `device` clears that.
     pub(super) fn set_trouble(&mut self, device: DeviceId, trouble: String) {
         if let Some(peer) = self.known.get_mut(&device) {
             peer.trouble = Some(trouble);
         }
     }
 
-    /// Why this device and another one do not work together.
+    /// Why this device and `device` do not work together.
     pub(crate) fn trouble(&self, device: DeviceId) -> Option<&str> {
         self.known.get(&device)?.trouble.as_deref()
     }
 
+    /// Whether `device` holds a different block than this device at some height.
     pub(super) fn has_other_block(&self, device: DeviceId) -> bool {
-        self.disagree.contains_key(&device)
+        self.disagreeing.contains_key(&device)
     }
 
+    /// Whether a connection to `device` is open.
     pub(super) fn is_up(&self, device: DeviceId) -> bool {
         self.known.get(&device).is_some_and(|peer| peer.up)
     }
 
-    pub(crate) fn was_sent_hello(&self, device: DeviceId) -> bool {
+    /// Whether `device` is connected and its hello was accepted, or is the backup and can be asked.
+    pub(crate) fn has_greeted(&self, device: DeviceId) -> bool {
         self.known.get(&device).is_some_and(|peer| peer.greeted)
     }
 
@@ -246,19 +272,19 @@ impl Peers {
             .is_some_and(|peer| peer.first_release)
     }
 
-    /// Devices that are within reach and have sent a hello.
+    /// The peers that have greeted, and the backup if it can be asked.
     pub(super) fn present(&self) -> Vec<DeviceId> {
         let greeted = self.known.iter().filter(|(_, peer)| peer.greeted);
         greeted.map(|(device, _)| *device).collect()
     }
 
-    /// Devices that are within reach.
+    /// The connected peers, whether or not they have greeted.
     pub(super) fn all_up(&self) -> Vec<DeviceId> {
         let up = self.known.iter().filter(|(_, peer)| peer.up);
         up.map(|(device, _)| *device).collect()
     }
 
-    /// The incarnation of a device that is within reach and may vote.
+    /// The incarnation of `device`, if it has greeted and has all its votes.
     pub(super) fn voting_incarnation(&self, device: DeviceId) -> Option<Incarnation> {
         let peer = self.known.get(&device)?;
         let peer = Some(peer).filter(|peer| peer.greeted && peer.has_all_votes)?;
@@ -270,17 +296,16 @@ impl Peers {
         self.known.get(&device)?.tip
     }
 
-    /// `device` holds a different block at `height`. Returns how many of `voters` disagree with
-    /// this device.
+    /// Notes that `device` holds a different block at `height`. Returns how many of `voters` disagree with this device.
     pub(super) fn disagrees(
         &mut self,
         device: DeviceId,
         height: Height,
         voters: &BTreeSet<DeviceId>,
     ) -> usize {
-        let lowest = self.disagree.entry(device).or_insert(height);
+        let lowest = self.disagreeing.entry(device).or_insert(height);
         *lowest = height.min(*lowest);
-        let disagreeing = self.disagree.keys().filter(|one| voters.contains(one));
+        let disagreeing = self.disagreeing.keys().filter(|peer| voters.contains(peer));
         disagreeing.count()
     }
 }

@@ -1,4 +1,15 @@
-//! Pending edits: stores those of this device, takes those of others from bundles, and lists them all.
+//! The engine's handling of pending edits, which are signed and on disk but in no block yet. With them, people can keep
+//! working while the household has no majority.
+//!
+//! Batches enter the pending log in three ways:
+//!
+//! - This device stores its own batches when they have waited too long for a block (`store_fresh`).
+//! - It *carries* batches of other devices from bundles: it stores and shows them, and gets them into the chain
+//!   ([`Engine::carry`]).
+//! - It *adopts* edits from outside this chain by signing copies of them ([`Engine::adopt`]).
+//!
+//! A batch is normally carried only after everything that its author had seen. Otherwise a tag could arrive before the
+//! photo that it is on, and would have no effect.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -21,29 +32,29 @@ pub struct Waiting {
     pub height: Height,
     /// The requested batches, in the order in which they are shown and decided.
     pub batches: Vec<Arc<StoredBatch>>,
-    /// The number of all of them, including those that were not requested.
+    /// The number of all stored batches, including those that were not requested.
     pub total: usize,
 }
 
 /// What this device has of a range of edits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Holding {
-    /// The chain has all of them, or their adopted copies.
+    /// The chain has all of the edits, or their adopted copies.
     Decided,
-    /// It has all of them, and some are pending.
+    /// This device has all of the edits, and some are pending.
     Pending,
-    /// Some are missing.
+    /// Some of the edits are missing.
     Missing,
-    /// Some are missing, and their author is removed or about to be.
+    /// Some of the edits are missing, and their author is removed or about to be.
     Late,
 }
 
 /// Which batches of a bundle are taken.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Intake {
-    /// Those of members, once everything that they build on is here.
+    /// Takes the batches of members, once everything that they build on is here.
     InOrder,
-    /// All with a good signature. This is for a device that is gone and cannot supply what is missing.
+    /// Takes all batches with a valid signature. This is for an author that is gone and cannot supply what is missing.
     Everything,
 }
 
@@ -65,7 +76,8 @@ impl<S: Store> Engine<S> {
         self.mempool.stored()
     }
 
-    /// Users see the pending edits of each device up to these. New edits name them.
+    /// Sets the last pending edit of each device that users see here. New batches name these edits in their note, and
+    /// are ordered after them.
     pub fn set_shown_edits(&mut self, last: Vec<EditId>) {
         self.own.shown = last;
     }
@@ -73,6 +85,8 @@ impl<S: Store> Engine<S> {
     /// What this device has of a range that ends with the end of a batch.
     pub fn holding(&self, mut range: EditRange) -> Holding {
         let mut holding = Holding::Decided;
+        // This goes back batch by batch from the end. Once the chain has an edit, it has all earlier ones of that
+        // incarnation.
         while range.count() > 0 && !self.state.contains(range.last()) {
             if let Some(start) = self.state.adopted_from(range.last()) {
                 range.end = start;
@@ -97,13 +111,14 @@ impl<S: Store> Engine<S> {
         bundle: Bundle,
         intake: Intake,
     ) -> Result<Result<usize, BundleError>, NodeError> {
-        let has = |range| matches!(self.holding(range), Holding::Decided | Holding::Pending);
-        let mut before = bundle.follows;
+        let is_here = |range| matches!(self.holding(range), Holding::Decided | Holding::Pending);
+        let mut bundle_follows = bundle.follows;
         let mut taken = Vec::new();
         for batch in bundle.batches {
             let summary = Summary::of(&batch);
             let EditRange { author, start, .. } = summary.range;
-            let follows = before.take();
+            // Only the first batch of the bundle has this predecessor.
+            let follows = bundle_follows.take();
             // A device may have joined, or a branch may have begun, in blocks that are not here yet.
             let is_known = self.state.configuration().member(author.device).is_some()
                 || self.state.is_removed(author.device);
@@ -122,16 +137,22 @@ impl<S: Store> Engine<S> {
             {
                 return Ok(Err(BundleError::Forged));
             }
-            if has(summary.range) || author == self.me {
+            if is_here(summary.range) || author == self.me {
                 continue;
             }
+            // If a batch was taken already, that batch is the predecessor.
             let previous = (taken.is_empty() && start > 0).then(|| EditId::new(author, start - 1));
             // The edits of a removed device may never be accepted, so nothing waits for them.
             let mut needed = summary.seen.iter().chain(&follows).chain(&previous);
-            let lacks = needed.any(|&edit| self.holding(EditRange::of(edit)) == Holding::Missing);
-            // What neither its author nor a majority has is lost, and must not hold up the rest for ever.
-            let lacks = lacks && !(author.device == self.me.device && self.has_quorum());
-            if intake == Intake::InOrder && (is_ahead || lacks || self.is_leaving(author.device)) {
+            let lacks_earlier =
+                needed.any(|&edit| self.holding(EditRange::of(edit)) == Holding::Missing);
+            // If this device is the author and has a quorum, an edit that is still missing is lost. It must not hold up
+            // the rest for ever.
+            let lacks_earlier =
+                lacks_earlier && !(author.device == self.me.device && self.has_quorum());
+            if intake == Intake::InOrder
+                && (is_ahead || lacks_earlier || self.is_leaving(author.device))
+            {
                 break;
             }
             taken.push(batch);
@@ -142,15 +163,15 @@ impl<S: Store> Engine<S> {
             self.send_again();
             if self.is_behind_itself() {
                 // This incarnation is about to end, so its callers get their answers now.
-                self.sign_fresh(clock);
+                self.sign_queued(clock);
                 self.store_fresh(clock)?;
             }
         }
         Ok(Ok(taken.len()))
     }
 
-    /// Signs [copies](Batch::unsigned_copy) of edits from outside this chain, and stores them durably. Leaves out
-    /// those that this device has already. Returns the number of the others.
+    /// Signs [copies](Batch::unsigned_copy) of edits from outside this chain, and stores them durably. Copies that this
+    /// device has already, or that are too large for a block, are left out. Returns the number of stored copies.
     ///
     /// # Errors
     /// As [`Engine::take`].
@@ -174,15 +195,16 @@ impl<S: Store> Engine<S> {
         Ok(signed.len())
     }
 
-    /// Whether this device carries edits of its own that are not older than this incarnation: its library was put
-    /// back. It must be opened again before it signs any more, so that new edits come after them.
+    /// Whether this device carries edits of its own that are not older than this incarnation. That shows that an
+    /// earlier copy of its library was put back. The engine must be opened again before it signs any more, so that new
+    /// edits come after the carried ones.
     pub fn is_behind_itself(&self) -> bool {
         self.mempool
             .heads()
             .any(|entry| entry.is_carried() && self.is_later_self(entry.summary.range.author))
     }
 
-    /// Stores what this device has signed as pending, and acknowledges it.
+    /// Stores the batches that this device has signed and holds only in memory as pending, and acknowledges them.
     pub(super) fn store_fresh(&mut self, clock: Clock) -> Result<(), NodeError> {
         self.sync_chain()?;
         let fresh: Vec<_> = self
@@ -194,7 +216,8 @@ impl<S: Store> Engine<S> {
         self.store_pending(clock, &fresh, false)
     }
 
-    /// The next incarnation must get a higher number, and the blocks that pending edits build on must last.
+    /// Makes this incarnation and the chain durable, before batches are stored as pending. After a crash, the next
+    /// incarnation must get a higher number, and the blocks that the batches build on must still be there.
     fn sync_chain(&mut self) -> Result<(), NodeError> {
         self.start_incarnation()?;
         if !self.durable.incarnation_durable() || self.durable.tip().0 < self.state.height() {
@@ -203,6 +226,8 @@ impl<S: Store> Engine<S> {
         Ok(())
     }
 
+    /// Writes `batches` durably into the pending log, and acknowledges the callers that wait for them. `is_carried`
+    /// says whether they came from a bundle.
     pub(super) fn store_pending(
         &mut self,
         clock: Clock,
@@ -210,14 +235,14 @@ impl<S: Store> Engine<S> {
         is_carried: bool,
     ) -> Result<(), NodeError> {
         for stored in self.store.set_aside(batches, is_carried)? {
-            let told = self.mempool.push_stored(clock.now, stored)?.into_iter();
+            let receipts = self.mempool.push_stored(clock.now, stored)?.into_iter();
             self.actions
-                .extend(told.map(|(ticket, receipt)| Action::Acknowledge(ticket, receipt)));
+                .extend(receipts.map(|(ticket, receipt)| Action::Acknowledge(ticket, receipt)));
         }
         Ok(())
     }
 
-    /// Takes up what an earlier incarnation left pending.
+    /// Loads the batches that earlier incarnations left pending into the mempool.
     pub(super) fn resume_pending(&mut self, clock: Clock) -> Result<(), NodeError> {
         self.store.settle(&self.state)?;
         for stored in self.store.pending() {
@@ -230,8 +255,10 @@ impl<S: Store> Engine<S> {
         Ok(())
     }
 
-    /// Drops the batches of devices that are not members, unless they can be adopted. A removed device keeps its own.
-    /// The removals among them are written again in this device's name.
+    /// Drops the waiting batches of devices that are not members, because no block would accept them. Carried batches
+    /// and copies stay, since they can be adopted. If this device was removed itself, it keeps its own batches.
+    ///
+    /// Removals of members among the dropped batches are written again in this device's name.
     pub(super) fn forget_strangers(&mut self, clock: Clock) -> Result<(), NodeError> {
         // During a repair, the trusted devices include removed ones.
         let is_stranger = |device| {
@@ -239,13 +266,14 @@ impl<S: Store> Engine<S> {
         };
         let authors = self.mempool.heads().map(Entry::device);
         let strangers: BTreeSet<_> = authors
-            .filter(|&one| one != self.me.device && is_stranger(one))
+            .filter(|&author| author != self.me.device && is_stranger(author))
             .collect();
         if strangers.is_empty() {
             return Ok(());
         }
         let removed = self.removals_brought_from(&strangers);
-        // Any gossip may build on their edits. It comes again, behind the copies of what its sender carries.
+        // All gossip is dropped too, because it may build on the strangers' edits. Its senders send it again, behind
+        // the copies of what they carry.
         self.mempool
             .retain(|entry| entry.is_assigned() && !strangers.contains(&entry.device()));
         for stored in self.store.pending() {
@@ -269,8 +297,8 @@ impl<S: Store> Engine<S> {
     /// device removes.
     ///
     /// Such a removal is usually written again once its batch has entered the chain and is void there
-    /// ([`Engine::overtaken_in`]). The batch of a device that is no member never enters. But people rely on the
-    /// removal, and its device may be stolen. Gossip and carried batches do not count: no block had them.
+    /// ([`Engine::change_to_write_again`]). The batch of a device that is no member never enters. But people rely on
+    /// the removal, and its device may be stolen. Gossip and carried batches do not count: no block had them.
     fn removals_brought_from(&self, authors: &BTreeSet<DeviceId>) -> BTreeSet<DeviceId> {
         if self.state.is_removed(self.me.device) {
             return BTreeSet::new();

@@ -1,5 +1,9 @@
-//! Handles messages of other devices: checks each one first, and refuses an invalid one with a
-//! reason.
+//! Handles the messages of peers, and sends this device's hellos.
+//!
+//! The transport has authenticated the sender, but nothing in a message is trusted. The sender must be a member, stay
+//! within its rate limit, and start with a hello, which names its branch, its incarnation and its tip. Blocks and
+//! batches are checked before they reach the replica or the mempool. An invalid message is refused with a reason, which
+//! is sent back and logged.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -11,21 +15,21 @@ use kinfolio_transport::{Hello, Ledger, PeerMessage, Protocol, RefusalCode};
 
 use super::catch_up::{FETCH_BLOCKS_MAX, FETCH_BYTES_MAX};
 use super::epoch::{BranchRelation, relation};
-use super::peers::{Continuity, PeerAccess};
+use super::peers::{Continuity, RateLimit};
 use super::{Action, Clock, Engine, VotingStatus};
 use crate::error::NodeError;
 
-/// How many requested bytes cost as much as one message.
-const BYTES_OF_ONE: u64 = 20_000;
+/// How many bytes of fetched blocks count as one message towards the rate limit.
+const BYTES_PER_MESSAGE: u64 = 20_000;
 
 impl<S: Store> Engine<S> {
+    /// The protocol versions that this device accepts. They depend on whether the ledger has replaced the recovery key.
     fn protocol(&self) -> Protocol {
         Protocol::of_ledger(self.state.key_replacement().is_some())
     }
 
-    /// Sends the identity of this device and how far its log is durable. An incarnation that a
-    /// crash could undo is not mentioned: the next one would get the same number, which looks like
-    /// a clone.
+    /// Sends a hello to each peer that is owed one, as soon as this incarnation is durable. If a crash undid an
+    /// incarnation that a peer has seen, the next one would get the same number, which looks like a clone.
     pub(super) fn send_hellos(&mut self) {
         if !self.durable.incarnation_durable() {
             return;
@@ -43,7 +47,7 @@ impl<S: Store> Engine<S> {
                 tip,
                 accepted: self.replica.accepted_height(),
                 has_all_votes: self.has_all_votes(),
-                yours: self.peers.observation(device),
+                yours: self.peers.sighting(device),
                 votes: self.replica.may_vote(),
                 again: self.outgoing.needs_hello_again.remove(&device),
             };
@@ -51,6 +55,7 @@ impl<S: Store> Engine<S> {
         }
     }
 
+    /// Handles one message of the peer `from`.
     pub(super) fn receive(
         &mut self,
         clock: Clock,
@@ -67,57 +72,59 @@ impl<S: Store> Engine<S> {
         match message {
             PeerMessage::Hello(hello) => return self.on_hello(clock, from, &hello),
             PeerMessage::Refused { code, detail } => return self.on_refused(from, code, &detail),
+            // Across branches, only blocks travel, and only to the device that has not followed the epoch yet.
             PeerMessage::Fetch { from: low, limit } if self.is_behind(from) => {
                 self.on_fetch(from, low, limit)?;
             }
             PeerMessage::Blocks(blocks) if self.is_ahead(from) => {
                 return self.on_blocks(clock, from, blocks);
             }
-            // It was sent before the branches separated.
+            // Any other message from another branch was sent before the branches separated.
             _ if self.branches.elsewhere.contains_key(&from) => {}
-            _ if !self.peers.was_sent_hello(from) => {
+            _ if !self.peers.has_greeted(from) => {
                 let detail = "the first message must be a hello".to_owned();
                 self.refuse(from, RefusalCode::Ungreeted, detail);
             }
             // This device votes on nothing in a branch that it is about to leave.
-            PeerMessage::Synod(_) if !self.may_lead(from) => {}
+            PeerMessage::Synod(_) if !self.wants_blocks_from(from) => {}
             PeerMessage::Synod(message) => return self.on_synod(clock, from, message),
             PeerMessage::Edits(batches) => self.on_edits(clock, from, batches)?,
             PeerMessage::Tip { height, hash } => self.on_tip(from, height, hash)?,
             PeerMessage::Fetch { from: low, limit } => self.on_fetch(from, low, limit)?,
             PeerMessage::Blocks(blocks) => return self.on_blocks(clock, from, blocks),
-            // Handled by the network code.
+            // `Network::translate` has handled these.
             PeerMessage::Contacts(_) | PeerMessage::Condition(_) => {}
         }
         Ok(())
     }
 
+    /// Refuses a message that could not be decoded.
     pub(super) fn on_unreadable(&mut self, clock: Clock, from: DeviceId, detail: String) {
         if self.accepts_from(clock, from, 1) {
             self.refuse(from, RefusalCode::Unreadable, detail);
         }
     }
 
-    /// Whether a message of a device is accepted. If not, it is refused or dropped.
+    /// Whether `from` is a trusted device and within its rate limit. If not, its message is refused or dropped.
     fn accepts_from(&mut self, clock: Clock, from: DeviceId, weight: u64) -> bool {
         if self.trusted_devices().member(from).is_none() {
             let detail = "this device is not a member".to_owned();
             self.refuse(from, RefusalCode::Member, detail);
             return false;
         }
-        let PeerAccess::Closed { tell } = self.peers.hear(from, clock.now, weight) else {
+        let RateLimit::Exceeded { warn } = self.peers.count_message(from, clock.now, weight) else {
             return true;
         };
         self.counts.dropped += 1;
-        if tell {
+        if warn {
             let detail = "it sends too many messages: some are dropped";
             self.refuse(from, RefusalCode::Flood, detail.to_owned());
         }
         false
     }
 
-    /// Another process uses the key of this device. Its messages must not count as promises or
-    /// acceptances of this device, which are valid only once they are on this disk.
+    /// Another process uses the key of this device. Its messages must not count as promises or acceptances of this
+    /// device, which are valid only once they are on this disk.
     fn on_duplicate_device(&mut self, message: &PeerMessage) {
         // Two copies must not refuse each other's refusals for ever.
         if !matches!(message, PeerMessage::Refused { .. }) {
@@ -126,6 +133,8 @@ impl<S: Store> Engine<S> {
         }
     }
 
+    /// Checks the hello of a peer. If it is accepted, the peer gets this device's waiting batches, the two tips are
+    /// compared, and the replica learns whether the peer counts towards a quorum.
     fn on_hello(&mut self, clock: Clock, from: DeviceId, hello: &Hello) -> Result<(), NodeError> {
         let branch = self.state.branch();
         if let Err(error) = self.protocol().common(hello.protocol) {
@@ -141,8 +150,9 @@ impl<S: Store> Engine<S> {
         match relation(self.state.branches(), &hello.branches) {
             BranchRelation::Same => {
                 self.branches.elsewhere.remove(&from);
-                self.branches.gone.remove(&from);
-                self.branches.following = self.branches.following.filter(|&to| to != from);
+                self.branches.departed.remove(&from);
+                // If the user chose to follow this peer, that is done now.
+                self.branches.following = self.branches.following.filter(|&chosen| chosen != from);
             }
             other => return self.on_other_branch(clock, from, hello, other),
         }
@@ -150,17 +160,18 @@ impl<S: Store> Engine<S> {
             self.check_own_past(from, seen)?;
         }
         if hello.again {
-            // Our hello was received only by its earlier incarnation.
+            // The peer asks for a new hello, for example because only its earlier incarnation received the last one.
             self.outgoing.without_hello.insert(from);
             self.send_hellos();
         }
-        match self.peers.greeted(from, hello) {
+        match self.peers.on_hello(from, hello) {
             Continuity::Continues => {}
             Continuity::Restarted => {
                 self.outgoing.without_hello.insert(from);
                 self.send_hellos();
             }
-            // A device whose disk did go back learns that from this one's hello.
+            // The hello is only out of date. If the peer's disk did go back, the peer learns that from this device's
+            // hello.
             Continuity::Overtaken => return Ok(()),
             Continuity::WentBack => {
                 let detail = "its library is older than before: it was restored from a backup, or is a copy. It \
@@ -175,6 +186,7 @@ impl<S: Store> Engine<S> {
                 return Ok(());
             }
         }
+        // The hello replaces what was known about the height of the peer's chain.
         self.catch_up.forget(from);
         self.note_witness(from, hello)?;
         let (batches, has_more) = self.fill_message()?;
@@ -184,18 +196,19 @@ impl<S: Store> Engine<S> {
         if self.state.height() > hello.height {
             self.send_tip(from);
         }
-        let who = Proposer {
+        let voter = Proposer {
             device: from,
             incarnation: hello.incarnation,
         };
         if hello.votes {
-            self.drive(clock, Input::Present(who))
+            self.drive(clock, Input::Present(voter))
         } else {
-            // It counts towards no quorum.
+            // A peer that does not vote counts towards no quorum.
             self.drive(clock, Input::Away(from))
         }
     }
 
+    /// Handles a peer's refusal of this device or of one of its messages.
     fn on_refused(
         &mut self,
         from: DeviceId,
@@ -203,22 +216,22 @@ impl<S: Store> Engine<S> {
         detail: &str,
     ) -> Result<(), NodeError> {
         tracing::warn!(device = %from, ?code, detail, "another device refuses this one");
-        // The other's hello has shown which of the two must be updated. Its own words may not.
+        // The peer's hello has already shown which of the two must be updated. The peer's own text may not say that.
         let is_explained = code == RefusalCode::Version && self.peers.trouble(from).is_some();
-        if parts(code) && !is_explained {
+        if is_about_device(code) && !is_explained {
             let trouble = format!("it refuses this device: {detail}");
             self.peers.set_trouble(from, trouble);
         }
-        // A device that is told that its disk went back has already found out from the other's
-        // hello.
+        // `RefusalCode::Past` needs no action: this device has already learned from the peer's hello that its disk went
+        // back.
         if code == RefusalCode::Clone {
             self.be_superseded(from);
         }
         Ok(())
     }
 
-    /// A block that is put to the vote is checked against the chain below it (invariant V). One for
-    /// another height reaches only the replica, which does not look at it.
+    /// Passes a consensus message to the replica. A block in it for the open height is first checked against the chain
+    /// (invariant V). The replica does not look at a block for another height.
     pub(super) fn on_synod(
         &mut self,
         clock: Clock,
@@ -245,7 +258,7 @@ impl<S: Store> Engine<S> {
                 return Ok(());
             }
             if block.epoch().is_some() {
-                // Such a block is not put to the vote.
+                // An epoch's block is added without a vote, so no ballot may contain one.
                 let detail = format!("block {} starts an epoch", block.height());
                 self.refuse(from, RefusalCode::Block, detail);
                 return Ok(());
@@ -259,13 +272,14 @@ impl<S: Store> Engine<S> {
             }
         }
         match message {
+            // A decision at or below the tip only shows how far the peer's chain reaches.
             Message::Decided { height, hash } if height < open => {
                 return self.on_tip(from, height, hash);
             }
             Message::Accept { height, .. } if height > open => {
-                // The block below it is on its way. If this message were dropped, a device that is
-                // one block behind would miss this one as well, and stay behind.
-                self.early = Some((from, message));
+                // The block below it is on its way. If this message were dropped, a device that is one block behind
+                // would miss this one as well, and stay behind.
+                self.early_accept = Some((from, message));
                 return Ok(());
             }
             _ => {}
@@ -273,36 +287,38 @@ impl<S: Store> Engine<S> {
         self.drive(clock, Input::Receive { from, message })
     }
 
-    /// Votes on a block that arrived before its parent.
-    pub(super) fn catch_up_with_votes(&mut self, clock: Clock) -> Result<(), NodeError> {
+    /// Handles the Accept in `early_accept`, once the parent of its block has been added.
+    pub(super) fn retry_early_accept(&mut self, clock: Clock) -> Result<(), NodeError> {
         let open = self.state.height() + 1;
         let due = |(_, message): &mut (_, Message<Ledger>)| message.height() <= Some(open);
-        match self.early.take_if(due) {
+        match self.early_accept.take_if(due) {
             Some((from, message)) => self.on_synod(clock, from, message),
             None => Ok(()),
         }
     }
 
-    /// Whether `block` can follow the tip. Signatures that were checked when the edits were
-    /// gossiped are not checked again.
+    /// Whether `block` can follow the tip. Signatures that were checked when the edits were gossiped are not checked
+    /// again.
     pub(super) fn check(&self, block: &Block) -> Result<(), Refusal> {
         let known = |batch: &Batch| self.mempool.knows(batch);
         self.state.check_knowing(block, &known)
     }
 
+    /// Adds gossiped batches to the mempool, so that a block of this device can include them.
     fn on_edits(
         &mut self,
         clock: Clock,
         from: DeviceId,
         batches: Vec<Batch>,
     ) -> Result<(), NodeError> {
+        // The first refused edit of each removed device.
         let mut refused = BTreeMap::new();
         for batch in batches {
             let is_stored = self
                 .mempool
                 .get(batch.id_at(0))
                 .is_some_and(|entry| entry.stored().is_some());
-            if !self.waits(&batch) || is_stored || self.mempool.knows(&batch) {
+            if !self.is_undecided(&batch) || is_stored || self.mempool.knows(&batch) {
                 continue;
             }
             if let Err(refusal) = self.state.check_batch_alone(&batch) {
@@ -315,20 +331,23 @@ impl<S: Store> Engine<S> {
                 .values()
                 .any(|edit| Summary::of(&batch).comes_after(edit))
             {
-                // The sender adopts what this builds on once it has the blocks, and sends both again.
+                // This batch builds on edits of a removed device. The sender adopts those once it has the block with
+                // the removal, and then sends both again.
                 break;
             } else if self.is_healing() && self.is_later_self(batch.author) {
+                // The peer has edits of an incarnation that this log has forgotten.
                 return self.continue_after(batch.author.incarnation, from);
             } else if !self.mempool.push(clock.now, batch, Vec::new()) {
-                // The rest may build on it. All of it is gossiped again later.
+                // The mempool has no room, and the remaining batches may build on this one. All are gossiped again
+                // later.
                 break;
             }
         }
         Ok(())
     }
 
-    /// A device's chain reaches `height`. Missing blocks are fetched, and existing ones must be the
-    /// same.
+    /// Handles the report that the chain of `from` has the block `hash` at `height`. If this chain is shorter, the
+    /// missing blocks are fetched. Otherwise it must have the same block.
     pub(super) fn on_tip(
         &mut self,
         from: DeviceId,
@@ -336,27 +355,34 @@ impl<S: Store> Engine<S> {
         hash: BlockHash,
     ) -> Result<(), NodeError> {
         if height > self.state.height() {
-            self.peers.has_tip(from, height, hash);
+            self.peers.set_tip(from, height, hash);
             self.catch_up.want(from, height);
             return Ok(());
         }
-        let own = if height == self.state.height() {
+        let own_hash = if height == self.state.height() {
             Some(self.state.tip())
         } else {
             self.store.block(height)?.map(|block| block.hash())
         };
-        if own == Some(hash) {
+        if own_hash == Some(hash) {
             self.peers.agrees(from, height, hash);
             return Ok(());
         }
-        self.fork(from, height, hash)
+        self.on_different_block(from, height, hash)
     }
 
-    /// Two devices hold different blocks at one height, which the protocol excludes: one of the two
-    /// ledgers was changed from outside. The majority is right; a device in the minority stops
-    /// voting.
-    fn fork(&mut self, from: DeviceId, height: Height, hash: BlockHash) -> Result<(), NodeError> {
-        let (against, voters) = self.disagree(from, height);
+    /// Handles a peer on this branch that holds a different block at `height`. The protocol excludes that, so one of
+    /// the two ledgers was changed from outside.
+    ///
+    /// If most voters disagree with this device, this fails with [`NodeError::Forked`], and the runner rebuilds the
+    /// ledger from their blocks. If exactly half disagree, this device stops voting.
+    fn on_different_block(
+        &mut self,
+        from: DeviceId,
+        height: Height,
+        hash: BlockHash,
+    ) -> Result<(), NodeError> {
+        let (against, voters) = self.note_disagreement(from, height);
         tracing::error!(device = %from, height, %hash, against, "another device holds a different block");
         let detail =
             format!("its block {height} is {hash}, which differs from the block of this device");
@@ -364,20 +390,21 @@ impl<S: Store> Engine<S> {
         if against > voters / 2 {
             return Err(NodeError::Forked { height });
         }
-        if against * 2 == voters && self.standing == VotingStatus::Good {
-            self.standing = VotingStatus::Forked { height };
+        if against * 2 == voters && self.voting_status == VotingStatus::Good {
+            self.voting_status = VotingStatus::Forked { height };
             self.replica.suspend_voting();
         }
         Ok(())
     }
 
-    /// `from` holds a different block at `height`. Returns how many devices disagree with this one,
-    /// and the number of voters.
-    fn disagree(&mut self, from: DeviceId, height: Height) -> (usize, usize) {
+    /// Notes that `from` holds a different block at `height`. Returns how many voters disagree with this device, and
+    /// the number of all voters.
+    fn note_disagreement(&mut self, from: DeviceId, height: Height) -> (usize, usize) {
         let voters: BTreeSet<_> = self.state.configuration().voters().collect();
         (self.peers.disagrees(from, height, &voters), voters.len())
     }
 
+    /// Sends `from` the blocks that start at the height `low`, as many as `limit` and the size of a message allow.
     fn on_fetch(&mut self, from: DeviceId, low: Height, limit: u32) -> Result<(), NodeError> {
         let mut blocks = Vec::new();
         let mut bytes = 0;
@@ -403,11 +430,12 @@ impl<S: Store> Engine<S> {
             }
             blocks.push(Arc::new(block));
         }
-        self.peers.charge(from, bytes as u64 / BYTES_OF_ONE);
+        self.peers.charge(from, bytes as u64 / BYTES_PER_MESSAGE);
         self.send(from, PeerMessage::Blocks(blocks));
         Ok(())
     }
 
+    /// Adds the blocks with which `from` has answered a request.
     fn on_blocks(
         &mut self,
         clock: Clock,
@@ -422,9 +450,9 @@ impl<S: Store> Engine<S> {
             self.catch_up.forget(from);
             let detail = format!("block {height}: {refusal}");
             self.refuse(from, RefusalCode::Block, detail);
-            if matches!(refusal, Refusal::Parent { .. }) && self.peers.was_sent_hello(from) {
-                // It follows the same branch, and has a different block at the height of this tip.
-                let (against, voters) = self.disagree(from, height - 1);
+            if matches!(refusal, Refusal::Parent { .. }) && self.peers.has_greeted(from) {
+                // The peer is on the same branch, and has a different block at the height of this tip.
+                let (against, voters) = self.note_disagreement(from, height - 1);
                 if against > voters / 2 {
                     return Err(NodeError::Forked { height: height - 1 });
                 }
@@ -433,20 +461,27 @@ impl<S: Store> Engine<S> {
         Ok(())
     }
 
-    /// Counts a refusal, and reports it to the runner and to the device itself.
+    /// Refuses a message of `from`: counts the refusal, and reports it to the peer and to the runner.
     pub(super) fn refuse(&mut self, from: DeviceId, code: RefusalCode, detail: String) {
         self.counts.refused += 1;
-        if parts(code) {
+        if is_about_device(code) {
             self.peers.set_trouble(from, detail.clone());
         }
-        let told = detail.clone();
-        self.send(from, PeerMessage::Refused { code, detail: told });
+        let for_peer = detail.clone();
+        self.send(
+            from,
+            PeerMessage::Refused {
+                code,
+                detail: for_peer,
+            },
+        );
         self.actions.push(Action::Refused { from, code, detail });
     }
 }
 
-/// Whether a refusal is about the state of the other device, not about a single message.
-fn parts(code: RefusalCode) -> bool {
+/// Whether a refusal is about the state of the peer, not about a single message. Only such a refusal is shown as the
+/// peer's trouble in the status.
+fn is_about_device(code: RefusalCode) -> bool {
     match code {
         RefusalCode::Version
         | RefusalCode::Household
@@ -463,7 +498,7 @@ fn parts(code: RefusalCode) -> bool {
     }
 }
 
-/// The cost of a message, in plain messages.
+/// How many plain messages `message` counts as towards the rate limit.
 fn weight(message: &PeerMessage) -> u64 {
     match message {
         PeerMessage::Edits(batches) => 1 + batches.len() as u64,

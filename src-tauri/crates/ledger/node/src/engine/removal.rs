@@ -1,9 +1,11 @@
 //! How a device learns that the household has removed it.
 //!
-//! A device that is online when the block is decided reads it in that block. One that was away
-//! never sees the block, because nobody accepts its connections any more. The devices that it calls
-//! tell it instead. One of them may lie, so the removal is believed only when more than half of the
-//! other voters that this device knows say the same.
+//! A device that is online when the removal is decided reads it in that block. A device that was away never sees the
+//! block, because no member accepts its connections any more. The devices that it dials give the removal as their
+//! reason instead.
+//!
+//! One of them may lie: a stolen laptop could tell every other PC that it was removed, and so stop the household. So a
+//! device believes its removal only when more than half of the other voters that it knows report it.
 
 use std::collections::BTreeSet;
 
@@ -13,17 +15,17 @@ use kinfolio_chain::{DeviceId, Role};
 use super::{Engine, VotingStatus};
 
 impl<S: Store> Engine<S> {
-    /// `by` rejects this device because the household has removed it.
+    /// Notes that `by` reports this device as removed, and accepts the removal if enough voters agree.
     pub(super) fn on_removal(&mut self, by: DeviceId) {
-        if self.standing == VotingStatus::Removed || !self.removed_by.insert(by) {
+        if self.voting_status == VotingStatus::Removed || !self.removed_by.insert(by) {
             return;
         }
-        // A bucket never tells a device that.
+        // The backup never reports a removal, so it is not counted among the voters.
         let members = self.trusted_devices().members();
         let voters = members
-            .filter(|one| one.role == Role::Voter)
-            .map(|one| one.id);
-        let others: BTreeSet<_> = voters.filter(|&one| one != self.me.device).collect();
+            .filter(|member| member.role == Role::Voter)
+            .map(|member| member.id);
+        let others: BTreeSet<_> = voters.filter(|&voter| voter != self.me.device).collect();
         let agree = others.intersection(&self.removed_by).count();
         tracing::warn!(
             device = %by,
@@ -36,10 +38,10 @@ impl<S: Store> Engine<S> {
         }
     }
 
-    /// This device is no longer a member: it shows its data and accepts no changes.
+    /// Marks this device as removed: it still shows its data, but no longer votes or accepts changes.
     pub fn be_removed(&mut self) {
         tracing::error!("this device was removed from the household");
-        self.standing = VotingStatus::Removed;
+        self.voting_status = VotingStatus::Removed;
         self.replica.suspend_voting();
     }
 }

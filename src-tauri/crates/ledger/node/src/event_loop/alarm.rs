@@ -1,4 +1,4 @@
-//! The timer of the event loop.
+//! The timer with which the event loop waits for the engine's next deadline.
 
 use std::pin::Pin;
 
@@ -21,6 +21,7 @@ impl Alarm {
         let timer = self
             .0
             .get_or_insert_with(|| Box::pin(sleep_until(deadline)));
+        // The timer is set too early. It runs out first, and is then set to the real deadline.
         if timer.deadline() < deadline {
             timer.as_mut().await;
         }

@@ -1,4 +1,5 @@
-//! Continuing without a quorum, and following another device.
+//! The event loop's side of `Node::recover` and `Node::follow`. It refuses requests that make no sense in the current
+//! state, and passes the others to the engine (`engine/epoch.rs`).
 
 use kinfolio_chain::{DeviceId, EpochId, Height};
 use tokio::sync::oneshot;
@@ -11,8 +12,9 @@ use crate::mempool::Ticket;
 use crate::node::Recovered;
 
 impl EventLoop {
-    /// Starts an epoch if there is no quorum.
-    pub(super) fn start_epoch_alone(
+    /// Asks the engine to start an epoch, unless the household can decide blocks, a recovery is running, or this device
+    /// may not write.
+    pub(super) fn on_recover(
         &mut self,
         right: EpochReason,
         nonce: [u8; 32],
@@ -23,9 +25,10 @@ impl EventLoop {
         };
         let me = engine.me().device;
         let state = engine.state();
-        let restored = matches!(right, EpochReason::Restored(..));
-        let refused = if restored && state.configuration().member(me).is_some() {
-            // Another caller asked for it first.
+        let is_restored = matches!(right, EpochReason::Restored(..));
+        let early_answer = if is_restored && state.configuration().member(me).is_some() {
+            // A restored device becomes a member through its epoch, so an earlier request has started that epoch
+            // already.
             let epoch = state.branch().epoch;
             let height = state.height();
             Some(Ok(Recovered { epoch, height }))
@@ -34,13 +37,13 @@ impl EventLoop {
         } else if self
             .waiters
             .values()
-            .any(|one| matches!(one, Waiter::Recovery(_)))
+            .any(|waiter| matches!(waiter, Waiter::Recovery(_)))
         {
             Some(Err(SubmitError::Recovering))
         } else {
-            self.no_writes().map(Err)
+            self.write_refusal().map(Err)
         };
-        if let Some(answer) = refused {
+        if let Some(answer) = early_answer {
             // The caller may be gone.
             return drop(reply.send(answer));
         }
@@ -52,22 +55,24 @@ impl EventLoop {
         });
     }
 
-    /// An epoch has started here, or was not needed.
-    pub(super) fn begun(&mut self, ticket: Ticket, begun: Option<(EpochId, Height)>) {
+    /// Answers the caller of `Node::recover`. `started` has the new epoch and its height, or is `None` if no epoch was
+    /// needed.
+    pub(super) fn on_epoch_start(&mut self, ticket: Ticket, started: Option<(EpochId, Height)>) {
         let Some(Waiter::Recovery(reply)) = self.waiters.remove(&ticket) else {
             return;
         };
-        let begun = begun.ok_or(SubmitError::HasQuorum).and_then(|begun| {
-            // Before any write: a member must not be restored again.
-            let durable_mark = identity::clear_restored(&self.root);
-            durable_mark.map_err(|error: NodeError| SubmitError::Ledger(error.into()))?;
-            let (epoch, height) = begun;
+        let answer = started.ok_or(SubmitError::HasQuorum).and_then(|started| {
+            // The marker goes before the caller can write. A device that is a member now must not count as restored at
+            // its next start.
+            let cleared = identity::clear_restored(&self.root);
+            cleared.map_err(|error: NodeError| SubmitError::Ledger(error.into()))?;
+            let (epoch, height) = started;
             Ok(Recovered { epoch, height })
         });
-        drop(reply.send(begun));
+        drop(reply.send(answer));
     }
 
-    /// Follows another device, as the user has chosen.
+    /// Tells the engine to follow `device`, as the user has chosen. The answer does not wait for the change of branch.
     pub(super) fn follow(
         &mut self,
         device: DeviceId,
@@ -76,9 +81,9 @@ impl EventLoop {
         let Some(engine) = &mut self.engine else {
             return;
         };
-        let other =
+        let is_peer =
             engine.trusted_devices().member(device).is_some() && device != engine.me().device;
-        let answer = match (other, self.network.meets()) {
+        let answer = match (is_peer, self.network.can_reach_peers()) {
             (true, true) => {
                 engine.follow(device);
                 Ok(())

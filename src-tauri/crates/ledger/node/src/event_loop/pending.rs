@@ -1,4 +1,5 @@
-//! Requests about edits that wait for a quorum.
+//! The event loop's side of the requests in `node/pending.rs`, which list pending edits, and take them from bundles and
+//! other branches. `engine/pending.rs` does the work.
 
 use kinfolio_chain::store::disk::DiskStore;
 use kinfolio_chain::{Batch, Bundle, BundleError, EditId, EditRange};
@@ -15,7 +16,7 @@ type Reply<T> = oneshot::Sender<Result<T, SubmitError>>;
 /// The number of batches that were new here, or why they are refused.
 type Taken = Result<usize, BundleError>;
 
-/// Each calls the engine's method of the same name.
+/// A request about pending edits. Each variant calls the engine's method of the same name.
 pub(crate) enum PendingRequest {
     Waiting(Positions, Reply<Waiting>),
     Holding(Vec<EditRange>, Reply<Vec<Holding>>),
@@ -25,6 +26,7 @@ pub(crate) enum PendingRequest {
 }
 
 impl PendingRequest {
+    /// Answers with an error.
     pub(super) fn fail(self, error: SubmitError) {
         match self {
             Self::Waiting(_, reply) => drop(reply.send(Err(error))),
@@ -36,6 +38,7 @@ impl PendingRequest {
 }
 
 impl EventLoop {
+    /// Handles a request at once. None of these requests waits for a quorum.
     pub(super) fn on_pending(&mut self, request: PendingRequest) {
         let Some(engine) = &mut self.engine else {
             return request.fail(SubmitError::Closed);
@@ -43,7 +46,8 @@ impl EventLoop {
         // The caller may be gone.
         match request {
             PendingRequest::Waiting(from, reply) => {
-                // The caller goes on to read the blocks up to the height in the answer.
+                // The caller goes on to read the blocks up to the height in the answer, so the published tip must reach
+                // that height.
                 self.published.publish(engine);
                 drop(reply.send(Ok(engine.waiting(&from))));
             }
@@ -57,6 +61,7 @@ impl EventLoop {
                 );
             }
             PendingRequest::SetShownEdits(last) => {
+                // The copy is for the next engine, if this one fails.
                 self.shown_edits.clone_from(&last);
                 engine.set_shown_edits(last);
             }
@@ -69,6 +74,7 @@ impl EventLoop {
         }
     }
 
+    /// Runs `take`, which stores batches in the engine, and answers with its result.
     fn take_batches(
         &mut self,
         reply: Reply<Taken>,
@@ -90,13 +96,14 @@ impl EventLoop {
         self.restart_if_behind();
     }
 
-    /// Starts a new incarnation if this one is older than edits of this device that it has taken from a bundle.
-    /// This cannot wait for a quiet moment: the next edit may already build on them.
+    /// Starts a new incarnation if this one is older than edits of this device that it has taken from a bundle. This
+    /// cannot wait for a quiet moment: the next edit may already build on those edits.
     fn restart_if_behind(&mut self) {
         if self.engine.as_ref().is_some_and(Engine::is_behind_itself) {
+            // The waiting callers get their answers before the engine is dropped.
             self.end_turn();
             self.attempt(|_, _| Err(NodeError::BehindItself));
-            self.recover();
+            self.run_due_repair();
         }
     }
 }

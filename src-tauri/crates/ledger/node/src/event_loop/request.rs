@@ -1,4 +1,7 @@
-//! Requests to the event loop, and the callers that wait for answers.
+//! The requests that a `Node` sends to the event loop, and the callers that wait for an answer of the engine.
+//!
+//! A request that cannot be answered at once becomes a `Waiter`, which the loop keeps under a ticket until an action of
+//! the engine names that ticket.
 
 use std::net::TcpListener;
 use std::sync::Arc;
@@ -24,25 +27,31 @@ pub(crate) type TaskReply = oneshot::Sender<Result<TaskAnswer, SubmitError>>;
 
 /// A request to the event loop.
 pub(crate) enum Request {
+    /// Append edits.
     Submit {
         payloads: Vec<Bytes>,
         reply: Reply,
     },
+    /// Change the members.
     Change {
         change: Change,
         reply: Reply,
     },
+    /// Claim, renew or finish a task.
     Task {
         task: Task,
         reply: TaskReply,
     },
-    Look {
+    /// Report the state of one task.
+    TaskStatus {
         task: TaskName,
         reply: oneshot::Sender<Result<TaskState, SubmitError>>,
     },
-    List {
+    /// List the claimed tasks.
+    ListTasks {
         reply: oneshot::Sender<Result<Vec<(TaskName, TaskClaim)>, SubmitError>>,
     },
+    /// Answer once the chain has everything that was acknowledged on any device.
     Read {
         reply: oneshot::Sender<Result<Height, SubmitError>>,
     },
@@ -70,7 +79,7 @@ pub(crate) enum Request {
     /// Refuse all connections with a member.
     Ban(DeviceId),
     /// The free bytes on this device's disk, and whether it is full.
-    Room {
+    DiskSpace {
         free_bytes: u64,
         disk_full: bool,
     },
@@ -79,6 +88,7 @@ pub(crate) enum Request {
     Pending(super::PendingRequest),
     /// A block could not be read.
     RepairBlock(StoreError),
+    /// Seal the log, and end the loop.
     Close {
         done: oneshot::Sender<Result<(), NodeError>>,
     },
@@ -87,6 +97,7 @@ pub(crate) enum Request {
 /// A caller that waits for an answer of the engine.
 pub(super) enum Waiter {
     Edits(Reply),
+    /// A program that has sent the entry with this id over the network.
     Entry(u64, Replies),
     Task(TaskReply),
     Carry(oneshot::Sender<Result<Result<usize, BundleError>, SubmitError>>),
@@ -95,7 +106,7 @@ pub(super) enum Waiter {
 }
 
 impl Waiter {
-    /// The caller may be gone. Then the error is dropped.
+    /// Answers with an error. If the caller is gone, the error is dropped.
     pub(super) fn fail(self, error: &SubmitError) {
         match self {
             Self::Edits(reply) => drop(reply.send(Err(error.clone()))),
@@ -119,15 +130,15 @@ impl Request {
                 Waiter::Edits(reply).fail(&error);
             }
             Self::Task { reply, .. } => Waiter::Task(reply).fail(&error),
-            Self::Look { reply, .. } => drop(reply.send(Err(error))),
-            Self::List { reply } => drop(reply.send(Err(error))),
+            Self::TaskStatus { reply, .. } => drop(reply.send(Err(error))),
+            Self::ListTasks { reply } => drop(reply.send(Err(error))),
             Self::Pending(request) => request.fail(error),
             Self::Learn { reply, .. } => drop(reply.send(Err(error))),
             Self::Read { reply } => Waiter::Read(reply).fail(&error),
             Self::Recover { reply, .. } => Waiter::Recovery(reply).fail(&error),
             Self::Follow { reply, .. } => drop(reply.send(Err(error))),
             Self::RepairBlock(_)
-            | Self::Room { .. }
+            | Self::DiskSpace { .. }
             | Self::PruneAfter(_)
             | Self::Listen { .. }
             | Self::Ban(_)

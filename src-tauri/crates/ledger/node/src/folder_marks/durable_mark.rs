@@ -1,10 +1,12 @@
-//! Records outside the library how far a ledger is durable. This happens with each sync, before any
-//! code relies on that sync. A ledger that ends before the recorded position was restored from a
-//! backup.
+//! Records outside the library how far the ledger is durable. The log reports this with each sync, before any code
+//! relies on that sync.
 //!
-//! The record is one small write that is not synced itself. It survives a crash of the process; a
-//! power cut may lose the last half minute of it. It never claims more than the ledger contains, so
-//! a restart is never mistaken for a restored folder.
+//! A ledger that ends before the recorded position was put back from an earlier copy, and has lost votes. The token of
+//! `folder_marks` cannot show that if the copy was made during the last run, for example by a nightly backup program.
+//!
+//! The record is one small write that is not synced itself. It survives a crash of the process; a power cut may lose
+//! the last half minute of it. It never claims more than the ledger contains, so a restart is never mistaken for an
+//! earlier copy.
 
 use std::fs::{self, File};
 use std::path::{Path, PathBuf};
@@ -16,15 +18,16 @@ use parking_lot::Mutex;
 
 use crate::error::{NodeError, io};
 
-/// The record of one device.
+/// The open file with the durable end of one device's ledger.
 #[derive(Debug)]
 pub(crate) struct DurableMark {
     file: File,
+    /// The highest end that was reported.
     last: Mutex<LogEnd>,
 }
 
 impl DurableMark {
-    /// The recorded end of the ledger of `device`. The beginning if there is no record.
+    /// The recorded end of the ledger of `device`. It is the start of the log if there is no readable record.
     pub(crate) fn read(folder: &Path, device: DeviceId) -> LogEnd {
         let text = fs::read_to_string(path(folder, device)).unwrap_or_default();
         parse(&text).unwrap_or_default()
@@ -53,7 +56,7 @@ impl EndObserver for DurableMark {
         }
         *last = end;
         if let Err(error) = platform::write_all_at(&self.file, text(end).as_bytes(), 0) {
-            // Then only the other devices can detect that this one went back in time.
+            // Then only the peers can detect that this device went back in time.
             tracing::debug!(%error, "could not record how far the ledger is durable");
         }
     }
@@ -67,7 +70,7 @@ fn path(folder: &Path, device: DeviceId) -> PathBuf {
     folder.join(format!("{device}.end"))
 }
 
-/// Always the same length, so that a later record overwrites an earlier one completely.
+/// The text of a record. It always has the same length, so that it overwrites an earlier record completely.
 fn text(end: LogEnd) -> String {
     format!("{:020} {:010} {:020}\n", end.life, end.segment, end.bytes)
 }

@@ -1,9 +1,13 @@
-//! The one order of waiting batches. Devices show them, send them and put them into blocks in this order.
+//! The one order of waiting batches. Devices show them, send them and put them into blocks in this order. So if two PCs
+//! give a photo different captions while there is no majority, the caption that both show is still the one that wins
+//! when the edits are decided.
 //!
-//! A batch comes after the earlier ones of its device, and after those that its author had seen. Of the batches whose
-//! turn it can be, the one with the lowest base goes first, then the one with the lowest device id. So further batches
-//! never change the order of two others. Nor does an original whose adopted copy is decided: only its author still
-//! has it, and it goes before all of them.
+//! A batch comes after the earlier batches of its device, and after those that its author had seen. Of the batches that
+//! may come next, the one with the lowest base goes first, and then the one with the lowest device id. So a further
+//! batch never changes the order of two others.
+//!
+//! An original whose adopted copy is decided goes before all other batches. Only its author still has it, so it must
+//! not affect their order either.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -22,6 +26,8 @@ impl Mempool {
         from: &Positions,
         is_wanted: fn(&Entry) -> bool,
     ) -> impl Iterator<Item = &'a Entry> + use<'a> {
+        // This merges one queue for each device. A queue has the device's batches by incarnation, and then by sequence
+        // number.
         let mut devices = BTreeMap::<DeviceId, VecDeque<_>>::new();
         let mut incarnations = Vec::from_iter(&self.waiting);
         incarnations.sort_by_key(|(author, batches)| {
@@ -49,6 +55,7 @@ impl Mempool {
             .collect();
         let mut heads: Vec<_> = queues.iter_mut().map(Iterator::next).collect();
         std::iter::from_fn(move || {
+            // The head of a queue must wait if its author had seen the head of another queue.
             let must_wait = |entry: &Entry| {
                 let mut others = heads
                     .iter()
@@ -57,18 +64,20 @@ impl Mempool {
                     .filter(|other| other.device() != entry.device());
                 others.any(|other| entry.summary.comes_after(&other.summary.range.first()))
             };
-            // Notes that contradict each other make all heads wait. Then one of them goes anyway.
+            // The lowest key wins, and `false` sorts first. The queues are in the order of the device ids. If notes
+            // contradict each other, all heads must wait, and one of them goes anyway.
             let keys = heads.iter().enumerate();
-            let keys =
-                keys.filter_map(|(at, head)| head.map(|(head, rank)| (must_wait(head), rank, at)));
-            let (_, _, at) = keys.min()?;
-            std::mem::replace(&mut heads[at], queues[at].next()).map(|(entry, _)| entry)
+            let keys = keys.filter_map(|(index, head)| {
+                head.map(|(head, rank)| (must_wait(head), rank, index))
+            });
+            let (_, _, index) = keys.min()?;
+            std::mem::replace(&mut heads[index], queues[index].next()).map(|(entry, _)| entry)
         })
     }
 }
 
-/// Whether the author of these batches had seen another incarnation of its device with the same counter. The nonces do
-/// not say which of the two comes first.
+/// Whether the author of these batches had seen a *twin*: another incarnation of its device with the same counter. The
+/// nonces do not say which of the two comes first.
 ///
 /// For example, the part of an adopted import that waited for a person gets such an incarnation. It adds a photo to an
 /// album, and would have no effect before the copy that adds the photo.

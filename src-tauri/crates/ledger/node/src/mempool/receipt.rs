@@ -1,4 +1,7 @@
-//! The answers to callers who wait for their edits.
+//! The receipts with which the engine acknowledges submitted edits.
+//!
+//! One batch can hold the edits of many callers. The mempool keeps a `Claim` for each caller with the batch, and turns
+//! the claims into receipts when the batch is decided or stored as pending.
 
 use kinfolio_chain::{BlockHash, EditId, Height, Owner, TaskOutcome};
 
@@ -31,7 +34,7 @@ pub struct Receipt {
 /// The engine's id for a waiting caller.
 pub type Ticket = u64;
 
-/// A caller that waits for edits of a batch.
+/// A caller that waits for `count` edits of a batch, from the sequence number `first_seq` on.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Claim {
     pub(crate) ticket: Ticket,
@@ -39,6 +42,7 @@ pub(crate) struct Claim {
     pub(crate) count: usize,
 }
 
+/// One receipt for each claim on a batch of `author`. `block` is the block that has the batch, if it is decided.
 pub(super) fn receipts(
     author: Owner,
     claims: &[Claim],

@@ -1,4 +1,7 @@
-//! Which devices may connect: the members, except those that a person has banned here.
+//! Decides which devices may connect: the members, except those that a person has banned here.
+//!
+//! A ban takes effect at once, whereas a removal needs a majority. So a stolen laptop is locked out of this PC even
+//! while its removal is still pending.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -14,7 +17,7 @@ use super::Network;
 pub(super) struct KnownDevices {
     pub(super) members: BTreeSet<DeviceId>,
     pub(super) removed: BTreeSet<DeviceId>,
-    /// These count as strangers while they are members, because they are not removed yet.
+    /// Devices that count as strangers although the chain may still list them as members.
     pub(super) banned: BTreeSet<DeviceId>,
 }
 
@@ -24,7 +27,7 @@ impl KnownDevices {
     }
 }
 
-/// Looks up whether a device may connect, at the time of each connection.
+/// The function with which the transport looks up, at each connection, whether a device may connect.
 pub(super) fn admission(known: &Arc<RwLock<KnownDevices>>) -> Members {
     let known = Arc::clone(known);
     Arc::new(move |device| {
@@ -40,8 +43,7 @@ pub(super) fn admission(known: &Arc<RwLock<KnownDevices>>) -> Members {
 }
 
 impl Network {
-    /// Closes the links to devices that are no longer members, and allows new members. Returns
-    /// whether anything changed.
+    /// Sets the members, and closes the connections to all other devices. Returns whether the members have changed.
     pub(crate) fn admit(
         &mut self,
         configuration: &Configuration,
@@ -60,7 +62,7 @@ impl Network {
         true
     }
 
-    /// Closes the links to a member, and allows no new ones.
+    /// Closes the connections to a member, and allows no new ones.
     pub(crate) fn ban(&mut self, device: DeviceId) {
         self.known.write().banned.insert(device);
         self.update_links();
@@ -70,6 +72,7 @@ impl Network {
         self.known.read().banned.contains(&device)
     }
 
+    /// Closes the connections that are no longer allowed, and dials new members.
     fn update_links(&mut self) {
         for device in self.up() {
             if !self.known.read().may_connect(device) {

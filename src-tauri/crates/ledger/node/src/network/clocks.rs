@@ -1,5 +1,5 @@
-//! Finds wrong clocks. Every device reports its time, and the time of the majority of those within
-//! reach is considered right. No decision depends on this; it is only shown to users.
+//! Finds devices whose clock is wrong, so that the status can warn about them. Every device reports its time, and the
+//! median of the devices within reach is considered right. No decision depends on the result.
 
 use std::collections::BTreeMap;
 
@@ -8,21 +8,25 @@ use kinfolio_chain::DeviceId;
 /// The tolerated difference in milliseconds. It is harmless, and messages take time.
 const OFF_MAX_MS: i64 = 10 * 60 * 1000;
 
-/// How far wrong clocks are ahead in milliseconds; negative if they are behind. `others` holds how
-/// far the clocks of the other devices within reach are ahead of this one. With two devices nobody
-/// knows which clock is wrong, so each device reports the other.
-pub(super) fn off(me: DeviceId, others: &BTreeMap<DeviceId, i64>) -> BTreeMap<DeviceId, i64> {
+/// The devices with a wrong clock, and how far each is ahead in milliseconds; negative if it is behind. `others` says
+/// how far the clock of each connected peer is ahead of this device's clock.
+///
+/// With two devices nobody knows which clock is wrong, so each device reports the other.
+pub(super) fn wrong_clocks(
+    me: DeviceId,
+    others: &BTreeMap<DeviceId, i64>,
+) -> BTreeMap<DeviceId, i64> {
     let all = others.iter().map(|(&device, &ahead)| (device, ahead));
     let all: Vec<_> = all.chain([(me, 0)]).collect();
     let mut sorted: Vec<_> = all.iter().map(|&(_, ahead)| ahead).collect();
     sorted.sort_unstable();
-    let right = match sorted.len() {
+    let median = match sorted.len() {
         0..=2 => 0,
         count => sorted[(count - 1) / 2],
     };
     let ahead = all
         .into_iter()
-        .map(|(device, ahead)| (device, ahead.saturating_sub(right)));
+        .map(|(device, ahead)| (device, ahead.saturating_sub(median)));
     ahead
         .filter(|(_, ahead)| ahead.unsigned_abs() > OFF_MAX_MS.unsigned_abs())
         .collect()
@@ -44,7 +48,11 @@ mod tests {
         let check = |others: &[i64], expected: &[(u8, i64)], why: &str| {
             let others = (1..).zip(others).map(|(n, &ahead)| (id(n), ahead));
             let expected = expected.iter().map(|&(n, ahead)| (id(n), ahead));
-            assert_eq!(off(id(0), &others.collect()), expected.collect(), "{why}");
+            assert_eq!(
+                wrong_clocks(id(0), &others.collect()),
+                expected.collect(),
+                "{why}"
+            );
         };
         check(&[], &[], "nobody to compare with");
         check(&[9 * MINUTE, -9 * MINUTE], &[], "a little is no harm");

@@ -1,5 +1,8 @@
-//! The condition of this device and the others. It is sent when a link is made and when it changes,
-//! but not with every edit.
+//! Tracks the *condition* of this device and its peers: pending edits, free disk space, paused copying, missing voters
+//! and the time. The status shows these values for each device.
+//!
+//! This module says when the next report is due, and `Network` sends it: on a new connection, and after a change, but
+//! not with every edit.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -10,19 +13,19 @@ use kinfolio_transport::{Condition, TrafficState};
 use tokio::time::Instant;
 
 /// Minimum time between two reports about this device.
-const TELL_EVERY: Duration = Duration::from_secs(1);
+const REPORT_PAUSE_MIN: Duration = Duration::from_secs(1);
 
-/// Maximum time between two reports, so that a clock that is changed while links are up is noticed.
-const TELL_AGAIN: Duration = Duration::from_secs(60);
+/// Maximum time between two reports, so that a clock that is changed while connections are up is noticed.
+const REPORT_PAUSE_MAX: Duration = Duration::from_secs(60);
 
 /// The known conditions of the devices.
 #[derive(Debug, Default)]
 pub(super) struct Conditions {
     own: Condition,
     /// The condition that was last sent to the others, and when.
-    told: Option<(Condition, Instant)>,
+    sent: Option<(Condition, Instant)>,
     others: BTreeMap<DeviceId, Condition>,
-    /// How far the others' clocks are ahead of this one, in milliseconds, as last reported.
+    /// How far each peer's clock was ahead of this device's at its last report, in milliseconds.
     ahead: BTreeMap<DeviceId, i64>,
 }
 
@@ -56,28 +59,28 @@ impl Conditions {
         (self.own.paused, self.own.bytes_left) = (state.paused, state.bytes_left);
     }
 
-    /// When the next report is due, if there is anything to report.
+    /// When the next report is due. That is sooner if the condition has changed since the last one.
     pub(super) fn due(&self) -> Option<Instant> {
-        match &self.told {
-            Some((told, at)) if *told == self.own => Some(*at + TELL_AGAIN),
-            Some((_, at)) => Some(*at + TELL_EVERY),
+        match &self.sent {
+            Some((sent, sent_at)) if *sent == self.own => Some(*sent_at + REPORT_PAUSE_MAX),
+            Some((_, sent_at)) => Some(*sent_at + REPORT_PAUSE_MIN),
             None => Some(Instant::now()),
         }
     }
 
-    /// A report is being sent.
-    pub(super) fn is_told(&mut self) {
-        self.told = Some((self.own.clone(), Instant::now()));
+    /// Notes that the current condition was sent to all peers.
+    pub(super) fn mark_sent(&mut self) {
+        self.sent = Some((self.own.clone(), Instant::now()));
     }
 
     /// Stores the condition that a device reported.
-    pub(super) fn hear(&mut self, device: DeviceId, condition: Condition) {
+    pub(super) fn note_report(&mut self, device: DeviceId, condition: Condition) {
         let ahead = condition.clock_ms.saturating_sub(now_ms());
         self.ahead.insert(device, ahead);
         self.others.insert(device, condition);
     }
 
-    /// How far the clocks of these devices are ahead of this one, in milliseconds.
+    /// How far the clocks of `devices` are ahead of this device's, in milliseconds.
     pub(super) fn ahead(&self, devices: impl Iterator<Item = DeviceId>) -> BTreeMap<DeviceId, i64> {
         devices
             .filter_map(|device| Some((device, *self.ahead.get(&device)?)))

@@ -1,4 +1,5 @@
-//! The options and shared state that are needed to listen for other devices and to dial them.
+//! The options with which a node connects to its peers, and the code that starts the transport's listener and dialers
+//! for `Network`.
 
 use std::collections::BTreeSet;
 use std::net::{SocketAddr, TcpListener};
@@ -22,11 +23,11 @@ use crate::pairing::PairingListener;
 /// The network options of a node.
 #[derive(Debug, Default)]
 pub struct NetworkOptions {
-    /// The socket on which it listens for other devices. `None`: it does not listen before
+    /// The socket on which the node listens for other devices. `None`: it does not listen before
     /// [`Node::listen`](crate::Node::listen).
     pub listener: Option<TcpListener>,
-    /// Addresses at which the others reach that socket, in addition to those of this machine: that
-    /// of a router that forwards the port, or a DNS name.
+    /// Addresses at which the others reach that socket, in addition to those of this machine: that of a router that
+    /// forwards the port, or a DNS name.
     pub advertised: Vec<Address>,
     /// Addresses of other devices, in addition to those that they report.
     pub peers: Vec<(DeviceId, Vec<SocketAddr>)>,
@@ -34,10 +35,10 @@ pub struct NetworkOptions {
     pub banned: BTreeSet<DeviceId>,
     /// Exchanges files with the other devices, if set.
     pub files: Option<FileOptions>,
-    /// The folder outside the library that is used to tell a restart from a folder that was
-    /// restored or copied. `None`: nothing is checked or saved.
+    /// The folder outside the library with the marks that distinguish a restart from a library that was copied or put
+    /// back. `None`: nothing is checked or saved.
     pub folder_marks: Option<PathBuf>,
-    /// Whether the node does not start if it cannot write into that folder. Otherwise it warns.
+    /// Whether opening fails if the node cannot write into `folder_marks`. Otherwise the node only warns.
     pub requires_folder_marks: bool,
     /// The token that programs need to add entries over the network. `None`: no program may.
     pub token: Option<Token>,
@@ -57,7 +58,7 @@ impl Entries for EntryQueue {
 /// State that the listener and the dialers share.
 pub(super) struct ListenerContext {
     pub(super) identity: Arc<Identity>,
-    pub(super) news: mpsc::Sender<LinkEvent>,
+    pub(super) event_sender: mpsc::Sender<LinkEvent>,
     pub(super) entries: Arc<EntryQueue>,
     pub(super) files: Option<Arc<FileConnections>>,
     pub(super) token: Option<Token>,
@@ -65,10 +66,10 @@ pub(super) struct ListenerContext {
 }
 
 impl ListenerContext {
-    /// Keeps a link to `device` up on the current runtime.
+    /// Starts a task on the current runtime that keeps a connection to `device` open, until the result is dropped.
     pub(super) fn dial(&self, device: DeviceId, addresses: Vec<Address>) -> Dialer {
         let identity = Arc::clone(&self.identity);
-        Dialer::spawn(identity, device, addresses, self.news.clone())
+        Dialer::spawn(identity, device, addresses, self.event_sender.clone())
     }
 
     /// Listens on the current runtime until the guard is dropped.
@@ -89,7 +90,7 @@ impl ListenerContext {
         let server = Server {
             identity: Arc::clone(&self.identity),
             members: admission(known),
-            events: self.news.clone(),
+            events: self.event_sender.clone(),
             entries: self.token.as_ref().map(|token| EntryOptions {
                 entries: Arc::<EntryQueue>::clone(&self.entries),
                 token: token.clone(),

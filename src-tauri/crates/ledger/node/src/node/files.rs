@@ -1,4 +1,5 @@
-//! Files of other devices.
+//! The methods of [`Node`] that fetch files from other devices, and limit that traffic. The transport does the work,
+//! and the node does not know what is in the files.
 
 use std::num::NonZeroU64;
 use std::sync::{Arc, Weak};
@@ -22,8 +23,7 @@ impl Node {
     /// Opens a file of another device at `offset`, in bytes. The content is not checked here.
     ///
     /// # Errors
-    /// If the device cannot be reached, or does not have the file. Reading the pieces may still
-    /// fail.
+    /// If the device cannot be reached, or does not have the file. Reading the pieces may still fail.
     pub async fn fetch(
         &self,
         from: DeviceId,
@@ -33,7 +33,7 @@ impl Node {
         self.fetch_with(from, file, offset, Priority::Normal).await
     }
 
-    /// The same with a choice of the priority.
+    /// Like [`Node::fetch`], with a choice of the priority.
     ///
     /// # Errors
     /// As [`Node::fetch`], and [`FetchError::Paused`] in the background.
@@ -50,8 +50,8 @@ impl Node {
         self.files()?.fetch(from, file, offset, priority).await
     }
 
-    /// Asks another device to hash these files, at most [`INSPECTED_MAX`](crate::INSPECTED_MAX)
-    /// of them, and to report for each whether its copy is intact.
+    /// Asks another device to hash these files, at most [`INSPECTED_MAX`](crate::INSPECTED_MAX) of them, and to report
+    /// for each whether its copy is intact.
     ///
     /// # Errors
     /// If the device cannot be reached or does not answer. The stream of answers may still fail.
@@ -72,9 +72,10 @@ impl Node {
     pub fn limit_traffic(&self, paused: bool, upload_limit: Option<NonZeroU64>) {
         self.traffic()
             .change(|state| (state.paused, state.upload_limit) = (paused, upload_limit));
-        self.published.touch_household();
+        self.published.notify_household_watchers();
     }
 
+    /// The connections for files. Fails if the node exchanges no files, or is closed.
     fn files(&self) -> Result<Arc<FileConnections>, FetchError> {
         let files = self.published.files.get().and_then(Weak::upgrade);
         files.ok_or(FetchError::Unreachable(Vec::new()))

@@ -1,4 +1,5 @@
-//! The members of the household, and how devices join it.
+//! The methods of [`Node`] about the household's devices: changing the members, inviting and banning devices, and the
+//! addresses at which they reach each other.
 
 use std::collections::BTreeMap;
 use std::net::TcpListener;
@@ -20,9 +21,8 @@ use crate::mempool::Receipt;
 use crate::pairing::{INVITATION_TIME_MAX, InvitationStatus};
 
 impl Node {
-    /// Changes the household's members, based on the members at the time of the call.
-    /// [`Node::status`] shows whether the change took effect: it is void if another change came
-    /// first.
+    /// Changes the household's members, based on the members at the time of the call. [`Node::status`] shows whether
+    /// the change took effect: it is void if another change came first.
     ///
     /// # Errors
     /// As [`Node::submit`].
@@ -31,14 +31,13 @@ impl Node {
             .await
     }
 
-    /// Changes whenever the members in [`Node::status`] change, one of them comes within reach or
-    /// goes offline, or a device asks to join.
+    /// Changes whenever the members in [`Node::status`] change, one of them comes within reach or goes offline, or a
+    /// device asks to join.
     pub fn watch_household(&self) -> watch::Receiver<u64> {
         self.published.watch_household()
     }
 
-    /// Invites one device. The invitation is valid for `time`, a week at most, and ends when this
-    /// node ends.
+    /// Invites one device. The invitation is valid for `time`, a week at most, and ends when this node ends.
     ///
     /// # Errors
     /// If this node does not listen, or too many invitations are open.
@@ -49,7 +48,7 @@ impl Node {
         time: Duration,
     ) -> Result<Invitation, NodeError> {
         let time = time.min(INVITATION_TIME_MAX);
-        self.invitations.give(self, role, admission, time)
+        self.invitations.create(self, role, admission, time)
     }
 
     /// Lets devices in this network ask for an invitation without its text, three times at most. Such a device joins
@@ -60,7 +59,7 @@ impl Node {
 
     /// Notifies the watchers of the household that a device asks to join, or has stopped asking.
     pub(crate) fn notify_newcomer(&self) {
-        self.published.touch_household();
+        self.published.notify_household_watchers();
     }
 
     /// Lets the device join that uses this invitation and shows these check words.
@@ -84,8 +83,8 @@ impl Node {
         self.invitations.list()
     }
 
-    /// Starts to listen for the other devices, unless it does already. The node must have been
-    /// opened with network options.
+    /// Starts to listen for the other devices, unless it does already. The node must have been opened with network
+    /// options.
     ///
     /// # Errors
     /// If the socket cannot be used, or the node is closed.
@@ -97,8 +96,8 @@ impl Node {
         listening.await.map_err(|_| NodeError::Closed)?
     }
 
-    /// Refuses all connections with a member until the node is closed. Unlike a removal, this needs
-    /// no majority, and the other devices do not learn of it. It takes effect before any later edit.
+    /// Refuses all connections with a member until the node is closed. Unlike a removal, this needs no majority, and
+    /// the other devices do not learn of it. It takes effect before any later edit.
     pub async fn ban(&self, device: DeviceId) {
         // A closed node has no connections.
         drop(self.requests.send(Request::Ban(device)).await);
@@ -107,34 +106,35 @@ impl Node {
     /// Reports the free bytes on this device's disk, and whether it is full, to the other devices.
     pub async fn set_disk_space(&self, free_bytes: u64, disk_full: bool) {
         self.published.set_disk_space(free_bytes, disk_full);
-        let room = Request::Room {
+        let request = Request::DiskSpace {
             free_bytes,
             disk_full,
         };
-        let said = self.requests.send(room).await;
+        let sent = self.requests.send(request).await;
         // If the node is closed, no device is told.
         drop(said);
     }
 
-    /// Sets after how long a silent voter stops counting towards the quorum. The time counts only
-    /// while this device is part of a quorum, and all devices within reach must agree. `None`:
-    /// never.
+    /// Sets after how long a silent voter stops counting towards the quorum. The time counts only while this device is
+    /// part of a quorum, and all devices within reach must agree. `None`: never.
     pub async fn prune_after(&self, limit: Option<Duration>) {
         let micros = |limit: Duration| Micros::try_from(limit.as_micros()).unwrap_or(Micros::MAX);
-        let said = self.requests.send(Request::PruneAfter(limit.map(micros)));
+        let sent = self.requests.send(Request::PruneAfter(limit.map(micros)));
         // If the node is closed, nothing is counted.
-        drop(said.await);
+        drop(sent.await);
     }
 
     /// The addresses of this device for other devices. `None` if it does not listen.
     pub fn reachable_at(&self) -> Option<Vec<Address>> {
         let device = self.published.me();
         let contacts = self.published.contacts();
-        let own = contacts.into_iter().find(|one| one.device == device);
+        let own = contacts
+            .into_iter()
+            .find(|contact| contact.device == device);
         own.map(|own| own.addresses)
     }
 
-    /// Those of them that other machines can use. It is empty without a network.
+    /// The addresses of [`Node::reachable_at`] that other machines can use. The list is empty without a network.
     pub fn network_addresses(&self) -> Option<Vec<Address>> {
         self.reachable_at().map(usable_by_others)
     }
@@ -144,7 +144,7 @@ impl Node {
         self.published.entered_addresses.send_replace(addresses);
     }
 
-    /// The data that a new device receives.
+    /// The data that a new device receives when it has joined. The caller sets `votes` from the invitation.
     pub(crate) fn welcome(&self) -> Result<Welcome, NodeError> {
         let founding = self.block(0)?.ok_or(NodeError::NoChain)?;
         Ok(Welcome {
@@ -156,12 +156,13 @@ impl Node {
         })
     }
 
-    /// A reference to this node that does not keep it running.
+    /// A weak reference, which does not keep the node running. The function returns `None` once all handles are
+    /// dropped.
     pub fn weak(&self) -> impl Fn() -> Option<Self> + Send + Sync + use<> {
         let root = Arc::clone(&self.root);
         let is_restored = Arc::clone(&self.is_restored);
         let requests = self.requests.downgrade();
-        let words = self.words.clone();
+        let backup_events = self.backup_events.clone();
         let published = Arc::clone(&self.published);
         let permission = Arc::clone(&self.permission);
         let invitations = Arc::downgrade(&self.invitations);
@@ -174,7 +175,7 @@ impl Node {
                 permission: Arc::clone(&permission),
                 first_write: Arc::clone(&first_write),
                 requests: requests.upgrade()?,
-                words: words.clone(),
+                backup_events: backup_events.clone(),
                 published: Arc::clone(&published),
                 invitations: Weak::upgrade(&invitations)?,
                 entry_token: entry_token.clone(),

@@ -1,4 +1,6 @@
-//! Edits that are durable on this device and not in a block yet.
+//! The methods of [`Node`] about pending edits, which are durable on this device but in no block yet. The library uses
+//! them to show those edits, and to exchange them in bundles with the backup and other devices. `engine/pending.rs` has
+//! the rules.
 
 use kinfolio_chain::store::StoreError;
 use kinfolio_chain::{Batch, Bundle, BundleError, EditId, EditRange};
@@ -45,14 +47,15 @@ impl Node {
             .await
     }
 
-    /// Signs [copies](Batch::unsigned_copy) of edits from outside this chain, and stores them durably. Returns how
-    /// many were new here.
+    /// Signs [copies](Batch::unsigned_copy) of edits from outside this chain, and stores them durably. Returns how many
+    /// were new here.
     pub async fn adopt(&self, copies: Vec<Batch>) -> Result<usize, SubmitError> {
         let taken = self.ask(|reply| Request::Pending(PendingRequest::Adopt(copies, reply)));
         Ok(taken.await?.unwrap_or(0))
     }
 
-    /// Users see the pending edits of each device up to these. Edits that are submitted from now on name them.
+    /// Sets the last pending edit of each device that users see here. Edits that are submitted from now on are ordered
+    /// after these.
     pub async fn set_shown_edits(&self, last: Vec<EditId>) {
         // A closed node writes no more edits.
         drop(
@@ -67,7 +70,8 @@ impl Node {
         self.published.stored_batches.subscribe()
     }
 
-    /// Reports that a pending batch could not be read, so that the log is repaired. Returns the caller's error.
+    /// Reports that a pending batch could not be read. If it is damaged, the ledger is repaired. Returns the error for
+    /// the caller to pass on.
     pub fn unreadable_batch(&self, error: StoreError) -> NodeError {
         if let StoreError::Damaged {
             path,

@@ -1,4 +1,10 @@
-//! The household's recovery key on this device, and how it is replaced.
+//! The methods of [`Node`] that read the household's recovery key on this device, and replace it.
+//!
+//! The ledger has only the key's public half. A *replacement* is a record with the new key, which only the devices that
+//! it was written for can open. It normally arrives in a block, but may also be found in the backup first.
+//!
+//! A new key contains the secrets of the keys before it, and the saved key only ever gains secrets. If one were
+//! dropped, the photos that the backup has encrypted with it could no longer be restored.
 
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -41,14 +47,14 @@ impl Node {
         }
     }
 
-    /// `None` if the key was not replaced since this device joined.
+    /// The key in the ledger's last replacement. `None` if the key was not replaced since this device joined.
     fn key_in_ledger(&self) -> Option<RecoveryKey> {
         self.key_replacement()?
             .open(&identity::load(&self.root).ok()?)
     }
 
-    /// Adds the new secrets of `key` to the saved one. None is ever dropped, not even one of an abandoned
-    /// branch: a backup may need it.
+    /// Adds the new secrets of `key` to the saved key, and returns the result. No secret is ever dropped, not even one
+    /// of an abandoned branch: a backup may need it.
     fn add_recovery_key(&self, key: RecoveryKey) -> Result<RecoveryKey, NodeError> {
         let _saving = SAVING.lock();
         let key = match identity::recovery_key(&self.root) {
@@ -63,8 +69,8 @@ impl Node {
         Ok(key)
     }
 
-    /// Whether this device has a secret that the key in its ledger lacks: after a restore from an older
-    /// disk, or from another branch.
+    /// Whether this device has a secret that the key in its ledger lacks: after a restore from an older disk, or from
+    /// another branch.
     pub fn has_unrecorded_key(&self) -> bool {
         self.recovery_key().is_ok_and(|own| {
             let is_shorter = |key: RecoveryKey| key.as_bytes().len() < own.as_bytes().len();
@@ -73,8 +79,8 @@ impl Node {
         })
     }
 
-    /// The key that this device offers as the next one, and the change that makes it the household's.
-    /// `None` if the key cannot be replaced again.
+    /// The key that this device offers as the next one, and the change that makes it the household's. `None` if the key
+    /// cannot be replaced again.
     ///
     /// # Errors
     /// As [`Node::recovery_key`].
@@ -88,8 +94,8 @@ impl Node {
         Ok(prepared.map(|(key, record)| (key, Change::RecoveryKey(Arc::new(record)))))
     }
 
-    /// Saves the key in a replacement that was found outside the ledger, if a member wrote it for this
-    /// device. Returns whether it was new.
+    /// Saves the key in a replacement that was found outside the ledger, if a member wrote it for this device. Returns
+    /// whether it was new.
     ///
     /// # Errors
     /// As [`Node::recovery_key`].
@@ -107,8 +113,9 @@ impl Node {
         Ok(self.add_recovery_key(key)? != before)
     }
 
-    /// The name of a device from which such a replacement keeps the key, although the ledger here still
-    /// lists it. Another replacement would give it that key.
+    /// The name of a member that does not get the key in the replacement from [`Node::take_key_replacement`], although
+    /// the ledger here still lists it. A further replacement by this device would give it that key. `None` once the
+    /// ledger has the replacement.
     pub fn member_without_key(&self) -> Option<String> {
         let record = self.written_by_member(std::fs::read(self.found_file()).ok()?.into())?;
         let members = self.published.configuration();
@@ -118,9 +125,10 @@ impl Node {
         record
             .leaves_out(&members)
             .filter(|_| !is_recorded)
-            .map(|one| one.name.clone())
+            .map(|member| member.name.clone())
     }
 
+    /// Decodes a replacement. `None` if it is invalid, or its author is no member.
     fn written_by_member(&self, bytes: Bytes) -> Option<KeyReplacement> {
         let record = KeyReplacement::decode(&mut Reader::new(bytes)).ok()?;
         self.published.configuration().member(record.author())?;

@@ -1,4 +1,7 @@
-//! Tasks: jobs that only one device of the household should do. The chain assigns them.
+//! The methods of [`Node`] about tasks. A task is work that only one device of the household should do.
+//!
+//! A device claims a task with an edit, and the first claim in the chain wins, so all devices agree on the winner. A
+//! claim is a lease: it expires unless it is renewed, so a PC that is switched off does not block the task for ever.
 
 use kinfolio_chain::edit::Task;
 use kinfolio_chain::{Height, TaskClaim, TaskName, TaskOutcome, TaskState, Term};
@@ -33,23 +36,19 @@ impl TaskAnswer {
 }
 
 impl Node {
-    /// Claims a task for this device. The first claim in the order of the chain wins. It expires
-    /// after its term unless it is renewed. Then another device can win the task, with a higher
-    /// token.
+    /// Claims a task for this device. The first claim in the order of the chain wins. It expires after its term unless
+    /// it is renewed. Then another device can win the task, with a higher token.
     ///
-    /// Only [`TaskOutcome::Won`] means that the task may be started. [`TaskOutcome::Held`] by this
-    /// same device means an earlier claim: one of an earlier incarnation, or one that got no
-    /// answer. If you know that nothing on this device is working on the task, continue it by
-    /// renewing the claim with the returned token.
+    /// Only [`TaskOutcome::Won`] means that the task may be started. [`TaskOutcome::Held`] by this same device means an
+    /// earlier claim: one of an earlier incarnation, or one that got no answer. If you know that nothing on this device
+    /// is working on the task, continue it by renewing the claim with the returned token.
     ///
-    /// Without a quorum within reach nothing is written, and the answer is
-    /// [`TaskAnswer::Undecided`]. If the quorum is lost at that moment, this is the answer after a
-    /// second, and the claim may still enter the chain later and win while nobody waits for it.
-    /// This only blocks the task until the claim expires.
+    /// Without a quorum within reach nothing is written, and the answer is [`TaskAnswer::Undecided`]. If the quorum is
+    /// lost at that moment, this is the answer after a second, and the claim may still enter the chain later and win
+    /// while nobody waits for it. This only blocks the task until the claim expires.
     ///
-    /// A device that was away for longer than the term, asleep for example, does not know that. So
-    /// the effects of a task must be idempotent, or be checked against its token where they are
-    /// applied.
+    /// A device that was away for longer than the term, asleep for example, does not know that. So the effects of a
+    /// task must be idempotent, or be checked against its token where they are applied.
     ///
     /// # Errors
     /// As [`Node::submit`]. The task must not be started then either.
@@ -59,12 +58,12 @@ impl Node {
             .await
     }
 
-    /// Renews this device's claim for a new term from now on. This works even after the old term,
-    /// as long as no other device has won the task.
+    /// Renews this device's claim for a new term from now on. This works even after the old term, as long as no other
+    /// device has won the task.
     ///
-    /// Any answer other than [`TaskOutcome::Renewed`] and [`TaskAnswer::Undecided`] means that the
-    /// task is lost, and the work must be stopped. Without a quorum the renewal stays pending, and
-    /// until it is decided the claim is valid for its old term.
+    /// Any answer other than [`TaskOutcome::Renewed`] and [`TaskAnswer::Undecided`] means that the task is lost, and
+    /// the work must be stopped. Without a quorum the renewal stays pending, and until it is decided the claim is valid
+    /// for its old term.
     ///
     /// # Errors
     /// As [`Node::submit`].
@@ -79,10 +78,9 @@ impl Node {
             .await
     }
 
-    /// Marks a task as done. [`TaskOutcome::Finished`] means that the claim was still valid: no
-    /// other device has done the task, and none can claim it again for a long time. Without a
-    /// quorum the request stays pending, and counts later if no other device has won the task by
-    /// then.
+    /// Marks a task as done. [`TaskOutcome::Finished`] means that the claim was still valid: no other device has done
+    /// the task, and none can claim it again for a long time. Without a quorum the request stays pending, and counts
+    /// later if no other device has won the task by then.
     ///
     /// # Errors
     /// As [`Node::submit`].
@@ -97,15 +95,15 @@ impl Node {
     /// # Errors
     /// If the node is closed or its ledger fails.
     pub async fn task(&self, task: TaskName) -> Result<TaskState, SubmitError> {
-        self.ask(|reply| Request::Look { task, reply }).await
+        self.ask(|reply| Request::TaskStatus { task, reply }).await
     }
 
-    /// The claimed tasks at this device's tip, by name. An expired claim is removed only when its
-    /// place is needed, so the list may contain some.
+    /// The claimed tasks at this device's tip, by name. An expired claim is removed only when its place is needed, so
+    /// the list may contain some.
     ///
     /// # Errors
     /// If the node is closed or its ledger fails.
     pub async fn tasks(&self) -> Result<Vec<(TaskName, TaskClaim)>, SubmitError> {
-        self.ask(|reply| Request::List { reply }).await
+        self.ask(|reply| Request::ListTasks { reply }).await
     }
 }

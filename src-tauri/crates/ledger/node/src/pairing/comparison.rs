@@ -4,6 +4,9 @@
 //! words are a hash of both nonces and of the ids that both have proven by TLS. A relay in the middle has other ids,
 //! and must choose each of its nonces before it knows the other one. So it cannot search for equal words: each attempt
 //! gives it one chance in 2³³.
+//!
+//! `Newcomer::meet` and `Invitations` are the two sides. Without this scheme, a stranger on the same Wi-Fi could sit
+//! between them and make both screens show the same words.
 
 use kinfolio_chain::DeviceId;
 use kinfolio_transport::{Commitment, Nonce};
@@ -14,7 +17,7 @@ use crate::invitation::words_of;
 /// How many commitments one invitation answers.
 const ATTEMPTS_MAX: usize = 3;
 
-/// The two ends of a connection.
+/// The ids of the two devices on a connection, as TLS has proven them.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Ends {
     pub(super) inviter: DeviceId,
@@ -22,6 +25,7 @@ pub(super) struct Ends {
 }
 
 impl Ends {
+    /// The hash with which the new device commits to its nonce without revealing it.
     pub(super) fn commitment(self, of_newcomer: &Nonce) -> Commitment {
         self.hash("kinfolio nearby commitment v1\0")
             .chain_update(of_newcomer)
@@ -29,6 +33,7 @@ impl Ends {
             .into()
     }
 
+    /// The words that both devices show.
     pub(super) fn check_words(self, of_newcomer: &Nonce, of_inviter: &Nonce) -> String {
         let hash = self.hash("kinfolio nearby check words v1\0");
         words_of(
@@ -47,7 +52,7 @@ impl Ends {
     }
 }
 
-/// The commitments that one invitation has answered.
+/// The commitments that one invitation has answered, each with the inviter's nonce.
 #[derive(Debug, Default)]
 pub(super) struct Attempts(Vec<(Commitment, Nonce)>);
 
@@ -58,6 +63,7 @@ impl Attempts {
 
     /// Counts an attempt, whether or not it is ever finished, and returns the inviter's nonce.
     pub(super) fn answer(&mut self, commitment: Commitment) -> Nonce {
+        debug_assert!(self.are_left(), "each attempt is a chance for a relay");
         let nonce = kinfolio_environment::random();
         self.0.push((commitment, nonce));
         nonce
@@ -66,7 +72,10 @@ impl Attempts {
     /// The check words, if the new device has committed to the nonce that it reveals.
     pub(super) fn check_words(&self, ends: Ends, revealed: &Nonce) -> Option<String> {
         let commitment = ends.commitment(revealed);
-        let (_, nonce) = self.0.iter().find(|(one, _)| *one == commitment)?;
+        let (_, nonce) = self
+            .0
+            .iter()
+            .find(|(answered, _)| *answered == commitment)?;
         Some(ends.check_words(revealed, nonce))
     }
 }

@@ -1,5 +1,9 @@
-//! The invitations that this device created: which are open, which devices used them, and which of
-//! those the user has confirmed.
+//! The invitations that this device has created, in memory: which are open, which device uses each, and whether the
+//! user has confirmed that device. `pairing.rs` calls this for the new device, and `Node` for the user.
+//!
+//! An invitation admits one device. The first device that proves to have it reserves it, and all others are refused. If
+//! that device goes away before it was confirmed, the invitation is open again. So a laptop that was closed in the
+//! middle of joining does not use it up.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -20,26 +24,26 @@ use crate::node::Node;
 /// Maximum number of stored invitations, open or not.
 const INVITATIONS_MAX: usize = 64;
 
-/// How long a new device waits for the user before it is told to ask again. This must be shorter
-/// than its own timeout.
-const HELD: Duration = Duration::from_secs(20);
+/// How long a new device's call waits for the user before the device is told to ask again. This must be shorter than
+/// the new device's own timeout.
+const CONFIRMATION_WAIT: Duration = Duration::from_secs(20);
 
-/// How long a new device may be disconnected before it counts as gone. It asks again immediately
-/// when it is told to.
+/// How long a new device may have no call in progress before it counts as gone. It calls again immediately when it is
+/// told to.
 const AWAY_MAX: Duration = Duration::from_secs(3);
 
-/// How long an invitation is offered nearby, in seconds. One for another network may last for days, and a laptop
-/// should not tell the household's name wherever it goes meanwhile.
+/// How long an invitation is offered nearby, in seconds. An invitation for a device in another network may last for
+/// days, and a laptop should not reveal the household's name wherever it goes in that time.
 const NEARBY_S: u32 = 600;
 
 /// The state of an invitation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum InvitationState {
-    /// It can be used.
+    /// The invitation can be used.
     Open,
-    /// It has expired.
+    /// The invitation has expired.
     Expired,
-    /// A device has used it.
+    /// A device has reserved the invitation, or has joined with it.
     Used {
         /// The device.
         device: DeviceId,
@@ -55,11 +59,11 @@ pub enum InvitationState {
 /// How far a new device has got.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// It waits for a user here to confirm that the check words are equal.
+    /// The device waits for a user here to confirm that the check words are equal.
     Asking,
-    /// The household is about to add it.
+    /// The household is about to add the device.
     Joining,
-    /// It is a member.
+    /// The device is a member.
     Joined,
 }
 
@@ -85,14 +89,15 @@ pub struct InvitationStatus {
 struct IssuedInvitation {
     invitation: Invitation,
     used: Option<Used>,
-    /// Whether it was withdrawn. It is kept to explain the refusal.
+    /// Whether the invitation was withdrawn. It is kept to explain the refusal.
     withdrawn: bool,
-    /// `None` unless devices nearby may ask for it.
+    /// The attempts of devices nearby. `None` if the invitation was never offered to them.
     nearby: Option<Attempts>,
     /// When new attempts from nearby end, in seconds since 1970.
     nearby_until_s: u32,
 }
 
+/// The device that has reserved an invitation, or has joined with it.
 #[derive(Clone, Debug)]
 struct Used {
     device: DeviceId,
@@ -101,14 +106,13 @@ struct Used {
     progress: Progress,
     /// Whether the user of the new device still has to confirm the check words.
     is_unconfirmed: bool,
-    /// Number of calls in progress that use it.
+    /// The number of the device's calls that are in progress.
     calls: usize,
-    /// When the last one ended.
-    left: Instant,
+    /// When the device's last call ended.
+    last_call_at: Instant,
 }
 
-/// The call of a new device, from the time when it claims its invitation until the call ends for
-/// any reason.
+/// The call of a new device, from the time when it claims its invitation until the call ends for any reason.
 #[derive(Debug)]
 pub(super) struct PairingCall {
     invitations: Arc<Invitations>,
@@ -121,14 +125,14 @@ pub(super) struct PairingCall {
 /// The invitations that this device created.
 #[derive(Debug, Default)]
 pub(crate) struct Invitations {
-    given: Mutex<BTreeMap<InvitationId, IssuedInvitation>>,
+    issued: Mutex<BTreeMap<InvitationId, IssuedInvitation>>,
     /// Wakes new devices that wait for the user.
     answered: Notify,
 }
 
 impl Invitations {
     /// Creates an invitation that is valid for `time`.
-    pub(crate) fn give(
+    pub(crate) fn create(
         &self,
         node: &Node,
         role: Role,
@@ -145,19 +149,20 @@ impl Invitations {
             expires_s,
             secret: Secret(kinfolio_environment::random()),
         };
-        let mut given = self.given.lock();
-        if given.len() >= INVITATIONS_MAX {
+        let mut issued = self.issued.lock();
+        if issued.len() >= INVITATIONS_MAX {
             // Used and expired ones are kept only to explain a refusal.
-            let spent =
-                |one: &IssuedInvitation| one.used.is_some() || one.withdrawn || one.is_expired();
-            let oldest = given.iter().filter(|(_, one)| spent(one));
-            let oldest = oldest.min_by_key(|(_, one)| one.invitation.expires_s);
+            let spent = |entry: &IssuedInvitation| {
+                entry.used.is_some() || entry.withdrawn || entry.is_expired()
+            };
+            let oldest = issued.iter().filter(|(_, entry)| spent(entry));
+            let oldest = oldest.min_by_key(|(_, entry)| entry.invitation.expires_s);
             let Some((&oldest, _)) = oldest else {
                 return Err(NodeError::Invitations {
                     max: INVITATIONS_MAX,
                 });
             };
-            given.remove(&oldest);
+            issued.remove(&oldest);
         }
         let entry = IssuedInvitation {
             invitation: invitation.clone(),
@@ -166,49 +171,51 @@ impl Invitations {
             nearby: None,
             nearby_until_s: 0,
         };
-        given.insert(invitation.id(), entry);
+        issued.insert(invitation.id(), entry);
         Ok(invitation)
     }
 
-    /// Lets devices nearby ask for an invitation, without its text. No other one is offered from then on, because this
-    /// is the one that a user is looking at.
+    /// Lets devices nearby ask for an invitation, without its text. No other invitation is offered from then on,
+    /// because this is the one that a user is looking at.
     pub(crate) fn offer_nearby(&self, id: InvitationId) {
-        let mut given = self.given.lock();
-        for one in given.values_mut() {
-            one.nearby_until_s = 0;
+        let mut issued = self.issued.lock();
+        for entry in issued.values_mut() {
+            entry.nearby_until_s = 0;
         }
-        if let Some(one) = given.get_mut(&id) {
-            one.nearby.get_or_insert_default();
-            one.nearby_until_s = now_s().saturating_add(NEARBY_S);
+        if let Some(entry) = issued.get_mut(&id) {
+            entry.nearby.get_or_insert_default();
+            entry.nearby_until_s = now_s().saturating_add(NEARBY_S);
         }
     }
 
     pub(super) fn has_one_for_nearby(&self) -> bool {
-        self.list().iter().any(|one| one.is_open_nearby)
+        self.list().iter().any(|entry| entry.is_open_nearby)
     }
 
     /// Answers the commitment of a device nearby with the invitation that is offered.
     pub(super) fn meet(&self, commitment: Commitment) -> Option<Meeting> {
-        let mut given = self.given.lock();
-        given
+        let mut issued = self.issued.lock();
+        issued
             .values_mut()
-            .for_each(IssuedInvitation::forget_who_left);
-        let (&invitation, one) = given.iter_mut().find(|(_, one)| one.is_open_nearby())?;
-        let nonce = one.nearby.as_mut()?.answer(commitment);
+            .for_each(IssuedInvitation::release_if_abandoned);
+        let (&invitation, entry) = issued
+            .iter_mut()
+            .find(|(_, entry)| entry.is_open_nearby())?;
+        let nonce = entry.nearby.as_mut()?.answer(commitment);
         Some(Meeting { invitation, nonce })
     }
 
     /// Withdraws an invitation that no device has joined with. A device that is waiting is refused.
     pub(crate) fn withdraw(&self, id: InvitationId) -> Result<(), NodeError> {
-        let mut given = self.given.lock();
-        let one = given.get_mut(&id).filter(|one| !one.withdrawn);
-        let one = one.ok_or(NodeError::NoInvitation { id })?;
-        match &one.used {
+        let mut issued = self.issued.lock();
+        let entry = issued.get_mut(&id).filter(|entry| !entry.withdrawn);
+        let entry = entry.ok_or(NodeError::NoInvitation { id })?;
+        match &entry.used {
             Some(used) if used.progress == Progress::Joined => Err(NodeError::InvitationUsed {
                 name: used.name.clone(),
             }),
             _ => {
-                one.withdrawn = true;
+                entry.withdrawn = true;
                 self.answered.notify_waiters();
                 Ok(())
             }
@@ -217,12 +224,12 @@ impl Invitations {
 
     /// Confirms the device that uses this invitation and shows these check words.
     pub(crate) fn let_in(&self, id: InvitationId, words: &str) -> Result<(), NodeError> {
-        let mut given = self.given.lock();
-        let one = given.get_mut(&id).filter(|one| !one.withdrawn);
-        let one = one.ok_or(NodeError::NoInvitation { id })?;
-        one.forget_who_left();
-        let asks = !one.is_over();
-        let used = one.used.as_mut().filter(|_| asks);
+        let mut issued = self.issued.lock();
+        let entry = issued.get_mut(&id).filter(|entry| !entry.withdrawn);
+        let entry = entry.ok_or(NodeError::NoInvitation { id })?;
+        entry.release_if_abandoned();
+        let is_valid = !entry.has_expired_unused();
+        let used = entry.used.as_mut().filter(|_| is_valid);
         let used = used.ok_or(NodeError::NoJoinRequest { id })?;
         if used.check_words != words {
             return Err(NodeError::OtherCheckWords {
@@ -238,18 +245,18 @@ impl Invitations {
 
     /// All stored invitations that were not withdrawn, the latest to expire first.
     pub(crate) fn list(&self) -> Vec<InvitationStatus> {
-        let mut given = self.given.lock();
-        given
+        let mut issued = self.issued.lock();
+        issued
             .values_mut()
-            .for_each(IssuedInvitation::forget_who_left);
-        let stand = given.iter().filter(|(_, one)| !one.withdrawn);
-        let mut list: Vec<_> = stand.map(|(&id, one)| one.status(id)).collect();
-        list.sort_by_key(|one| std::cmp::Reverse(one.expires_s));
+            .for_each(IssuedInvitation::release_if_abandoned);
+        let not_withdrawn = issued.iter().filter(|(_, entry)| !entry.withdrawn);
+        let mut list: Vec<_> = not_withdrawn.map(|(&id, entry)| entry.status(id)).collect();
+        list.sort_by_key(|entry| std::cmp::Reverse(entry.expires_s));
         list
     }
 
-    /// Checks whether the invitation allows `newcomer` to join. From then on no other device can
-    /// use it.
+    /// Checks that `request` proves an invitation that `newcomer` may use, and reserves the invitation for it. `proven`
+    /// is called as soon as the proof is accepted.
     pub(super) fn claim(
         self: &Arc<Self>,
         newcomer: DeviceId,
@@ -257,29 +264,30 @@ impl Invitations {
         protocol: Protocol,
         proven: Box<dyn FnOnce() + Send>,
     ) -> Result<PairingCall, JoinRefused> {
-        let mut given = self.given.lock();
-        let one = given.get_mut(&request.invitation);
-        let one = one.ok_or(JoinRefused::NoInvitation)?;
-        let (check_words, admission) = one
-            .terms(newcomer, request)
+        let mut issued = self.issued.lock();
+        let entry = issued.get_mut(&request.invitation);
+        let entry = entry.ok_or(JoinRefused::NoInvitation)?;
+        // A wrong proof gets the same answer as an unknown invitation.
+        let (check_words, admission) = entry
+            .check_proof(newcomer, request)
             .ok_or(JoinRefused::NoInvitation)?;
         proven();
         let common = protocol.common(request.protocol);
         common.map_err(|error| JoinRefused::Version(error.for_other().to_string()))?;
-        one.forget_who_left();
-        one.stands_for(newcomer)?;
+        entry.release_if_abandoned();
+        entry.check_usable_by(newcomer)?;
         let progress = match admission {
             Admission::AtOnce => Progress::Joining,
             Admission::Confirmed => Progress::Asking,
         };
-        let used = one.used.get_or_insert_with(|| Used {
+        let used = entry.used.get_or_insert_with(|| Used {
             device: newcomer,
             name: request.name.clone(),
             check_words,
             progress,
             is_unconfirmed: true,
             calls: 0,
-            left: Instant::now(),
+            last_call_at: Instant::now(),
         });
         used.is_unconfirmed &= request.is_unconfirmed;
         used.calls += 1;
@@ -287,12 +295,12 @@ impl Invitations {
             invitations: Arc::clone(self),
             id: request.invitation,
             device: newcomer,
-            role: one.invitation.role,
+            role: entry.invitation.role,
         })
     }
 
-    /// Waits until the user has confirmed `newcomer`, if that is required, but no longer than the
-    /// new device waits for an answer.
+    /// Waits until the user has confirmed `newcomer`, if that is required. After `CONFIRMATION_WAIT` it fails with
+    /// `JoinRefused::Held`, which makes the new device ask again.
     pub(super) async fn confirmed(
         &self,
         request: &JoinRequest,
@@ -302,7 +310,7 @@ impl Invitations {
             loop {
                 let answered = self.answered.notified();
                 tokio::pin!(answered);
-                // No answer is missed after this.
+                // This comes before the check, so that a confirmation between the check and the wait is not missed.
                 answered.as_mut().enable();
                 if self.is_confirmed(request, newcomer)? {
                     return Ok(());
@@ -310,8 +318,8 @@ impl Invitations {
                 answered.await;
             }
         };
-        let held = HELD.min(self.left(request.invitation));
-        if let Ok(answer) = tokio::time::timeout(held, answered).await {
+        let wait = CONFIRMATION_WAIT.min(self.time_left(request.invitation));
+        if let Ok(answer) = tokio::time::timeout(wait, answered).await {
             return answer;
         }
         if self.is_confirmed(request, newcomer)? {
@@ -323,28 +331,32 @@ impl Invitations {
         }
     }
 
-    /// How long it remains valid.
-    fn left(&self, id: InvitationId) -> Duration {
-        let given = self.given.lock();
-        let expires_s = given.get(&id).map_or(0, |one| one.invitation.expires_s);
+    /// How long the invitation remains valid.
+    fn time_left(&self, id: InvitationId) -> Duration {
+        let issued = self.issued.lock();
+        let expires_s = issued
+            .get(&id)
+            .map_or(0, |entry| entry.invitation.expires_s);
         Duration::from_secs(expires_s.saturating_sub(now_s()).into())
     }
 
+    /// Whether every confirmation that is required has been given, on this device and on the new one. Fails if the
+    /// invitation can no longer be used.
     fn is_confirmed(&self, request: &JoinRequest, newcomer: DeviceId) -> Result<bool, JoinRefused> {
-        let given = self.given.lock();
-        let one = given
+        let issued = self.issued.lock();
+        let entry = issued
             .get(&request.invitation)
             .ok_or(JoinRefused::NoInvitation)?;
-        one.stands_for(newcomer)?;
-        let used = one.used.as_ref();
+        entry.check_usable_by(newcomer)?;
+        let used = entry.used.as_ref();
         Ok(!request.is_unconfirmed && used.is_some_and(|used| used.progress != Progress::Asking))
     }
 
-    /// Saves the result for a new device: it is a member, or can never become one with this
-    /// request.
+    /// Records the result for the device that has reserved an invitation. If it has not `joined`, the invitation is
+    /// open again.
     pub(super) fn settle(&self, id: InvitationId, joined: bool) {
-        if let Some(one) = self.given.lock().get_mut(&id) {
-            match (&mut one.used, joined) {
+        if let Some(entry) = self.issued.lock().get_mut(&id) {
+            match (&mut entry.used, joined) {
                 (Some(used), true) => used.progress = Progress::Joined,
                 (used, false) => *used = None,
                 (None, true) => {}
@@ -355,19 +367,28 @@ impl Invitations {
 
 impl Drop for PairingCall {
     fn drop(&mut self) {
-        let mut given = self.invitations.given.lock();
-        let used = given.get_mut(&self.id).and_then(|one| one.used.as_mut());
+        let mut issued = self.invitations.issued.lock();
+        let used = issued
+            .get_mut(&self.id)
+            .and_then(|entry| entry.used.as_mut());
         if let Some(used) = used.filter(|used| used.device == self.device) {
             used.calls = used.calls.saturating_sub(1);
-            used.left = Instant::now();
+            used.last_call_at = Instant::now();
         }
     }
 }
 
 impl IssuedInvitation {
-    /// The check words of a request and what it still needs; `None` if its proof is not valid. A device without the
-    /// secret always needs a user who compares the words.
-    fn terms(&self, newcomer: DeviceId, request: &JoinRequest) -> Option<(String, Admission)> {
+    /// The check words for `request`, and what is required before the device may join. `None` if its proof is not
+    /// valid.
+    ///
+    /// The proof is either made with the invitation's secret, or is the nonce to which a device nearby has committed. A
+    /// device without the secret always needs a user who compares the words.
+    fn check_proof(
+        &self,
+        newcomer: DeviceId,
+        request: &JoinRequest,
+    ) -> Option<(String, Admission)> {
         let invitation = &self.invitation;
         if invitation.is_proven(newcomer, &request.name, &request.proof) {
             return Some((invitation.check_words(newcomer), invitation.admission));
@@ -380,6 +401,7 @@ impl IssuedInvitation {
         Some((words, Admission::Confirmed))
     }
 
+    /// Whether a device nearby may begin a new attempt.
     fn is_open_nearby(&self) -> bool {
         let is_open = self.used.is_none() && !self.withdrawn && !self.is_expired();
         is_open
@@ -387,12 +409,12 @@ impl IssuedInvitation {
             && self.nearby.as_ref().is_some_and(Attempts::are_left)
     }
 
-    /// A device that asked and disconnected again has not used the invitation, because nothing was
-    /// written for it.
-    fn forget_who_left(&mut self) {
+    /// Opens the invitation again if its device has gone away before it was confirmed. Nothing was written for that
+    /// device.
+    fn release_if_abandoned(&mut self) {
         let gone = self.used.as_ref().is_some_and(|used| {
             let is_waiting = used.progress == Progress::Asking || used.is_unconfirmed;
-            is_waiting && used.calls == 0 && used.left.elapsed() > AWAY_MAX
+            is_waiting && used.calls == 0 && used.last_call_at.elapsed() > AWAY_MAX
         });
         if gone {
             self.used = None;
@@ -403,18 +425,18 @@ impl IssuedInvitation {
         self.invitation.expires_s <= now_s()
     }
 
-    /// Whether it expired before a device was confirmed.
-    fn is_over(&self) -> bool {
-        let let_in = |used: &Used| match used.progress {
+    /// Whether the invitation has expired, and no device has joined with it or is being added right now.
+    fn has_expired_unused(&self) -> bool {
+        let is_admitted = |used: &Used| match used.progress {
             Progress::Asking => false,
             Progress::Joining => used.calls > 0 && !used.is_unconfirmed,
             Progress::Joined => true,
         };
-        self.is_expired() && !self.used.as_ref().is_some_and(let_in)
+        self.is_expired() && !self.used.as_ref().is_some_and(is_admitted)
     }
 
-    /// Whether this device can use the invitation, or continue what it started.
-    fn stands_for(&self, newcomer: DeviceId) -> Result<(), JoinRefused> {
+    /// Checks that `newcomer` can use the invitation, or continue what it has started.
+    fn check_usable_by(&self, newcomer: DeviceId) -> Result<(), JoinRefused> {
         let spent = |detail: String| Err(JoinRefused::Spent(detail));
         match &self.used {
             Some(used) if used.device != newcomer => spent(format!(
@@ -428,7 +450,7 @@ impl IssuedInvitation {
             _ if self.withdrawn => {
                 spent("the invitation was withdrawn. Ask for a new one".to_owned())
             }
-            _ if self.is_over() => {
+            _ if self.has_expired_unused() => {
                 spent("the invitation has expired. Ask for a new one".to_owned())
             }
             _ => Ok(()),
@@ -438,7 +460,7 @@ impl IssuedInvitation {
     fn status(&self, id: InvitationId) -> InvitationStatus {
         let invitation = &self.invitation;
         let state = match &self.used {
-            _ if self.is_over() => InvitationState::Expired,
+            _ if self.has_expired_unused() => InvitationState::Expired,
             Some(used) => InvitationState::Used {
                 device: used.device,
                 name: used.name.clone(),

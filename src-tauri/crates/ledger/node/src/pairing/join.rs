@@ -1,7 +1,8 @@
-//! The first step on a new device: it asks to join, and saves what it receives.
+//! The new device's side of `pairing`: it creates its key, asks the inviting device to let it join, and saves what it
+//! receives. The result is a ledger with only the founding block. The node fetches the other blocks once it is opened.
 //!
-//! Every interrupted step can be repeated with the same invitation: the key is created first and
-//! kept, and the ledger is written last.
+//! Every interrupted step can be repeated with the same invitation: the key is created first and kept, and the ledger
+//! is written last.
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -18,12 +19,12 @@ use kinfolio_transport::{
 use super::comparison::Ends;
 use crate::contacts::Contacts;
 use crate::error::NodeError;
-use crate::founding::{check_name, refuse_existing, write};
+use crate::founding::{check_name, refuse_existing, write_ledger};
 use crate::identity;
 use crate::invitation::{Admission, Invitation};
 
-/// All rows of the catalogue of the inviting device, which has accepted the device in `root`. They
-/// are what that device shows now, and are not proven yet.
+/// Requests a copy of the inviting device's catalogue, so that the new device in `root` can show photos before it has
+/// the chain. The copy is what the inviting device shows now, and the caller must verify it later.
 ///
 /// # Errors
 /// If the key cannot be read, or the device sends none. Reading the pieces may still fail.
@@ -48,7 +49,7 @@ pub struct Joined {
     pub votes: bool,
 }
 
-/// A folder with a key and a name that is not a member yet.
+/// A new device that has a key and a name, and is not a member yet.
 #[derive(Debug)]
 pub struct Newcomer {
     root: PathBuf,
@@ -83,8 +84,8 @@ impl Newcomer {
         })
     }
 
-    /// The same without the text of an invitation: it agrees on check words with a device that invites others nearby.
-    /// Only these words show that it is the right device, so use [`Newcomer::join_when`].
+    /// Like [`Newcomer::prepare`], but without the text of an invitation: agrees on check words with a device that
+    /// invites others nearby. Only these words show that it is the right device, so use [`Newcomer::join_when`].
     ///
     /// # Errors
     /// As [`Newcomer::prepare`], or the device does not invite any more.
@@ -113,6 +114,7 @@ impl Newcomer {
             request: JoinRequest {
                 protocol: Protocol::OWN,
                 invitation: meeting.invitation,
+                // Revealing the committed nonce takes the place of a proof with the secret.
                 proof: nonce,
                 name: name.to_owned(),
                 is_unconfirmed: false,
@@ -132,14 +134,12 @@ impl Newcomer {
         self.check_words.clone()
     }
 
-    /// Whether a user of the inviting device must confirm the check words before this device may
-    /// join.
+    /// Whether a user of the inviting device must confirm the check words before this device may join.
     pub fn is_confirmed(&self) -> bool {
         self.admission == Admission::Confirmed
     }
 
-    /// Asks the inviting device, which must be within reach, until it accepts or refuses this
-    /// device.
+    /// Asks the inviting device, which must be within reach, until it accepts or refuses this device.
     ///
     /// # Errors
     /// If the file system fails, or the household refuses this device.
@@ -147,7 +147,8 @@ impl Newcomer {
         self.join_when(std::future::ready(())).await
     }
 
-    /// The same, but the household does not add this device before a user here has `confirmed` the check words, too.
+    /// Like [`Newcomer::join`], but the household does not add this device before `confirmed` completes. That future
+    /// stands for a user here who confirms the check words, too.
     ///
     /// # Errors
     /// As [`Newcomer::join`].
@@ -160,29 +161,31 @@ impl Newcomer {
             is_unconfirmed: true,
             ..self.request.clone()
         };
+        // The unconfirmed request makes the inviting device show the check words in the meantime.
         tokio::select! {
             biased;
             () = confirmed => {}
-            // An inviter that welcomes this request is not Kinfolio.
+            // A Kinfolio device never welcomes an unconfirmed request, so even a welcome is an error.
             answer = self.ask(&tls, &unconfirmed) => return Err(answer.err().unwrap_or(NodeError::NotInviting)),
         }
-        self.settle(self.ask(&tls, &self.request).await?)
+        self.save_welcome(self.ask(&tls, &self.request).await?)
     }
 
+    /// Sends `request` until the answer is something other than "ask again".
     async fn ask(&self, tls: &Identity, request: &JoinRequest) -> Result<Welcome, NodeError> {
         let Contact { device, addresses } = &self.inviter;
         loop {
             match kinfolio_transport::join(tls, *device, addresses, request.clone()).await {
-                // The inviting device waits before it gives this answer, and stops giving it once
-                // the invitation has expired.
+                // The inviting device waits before it gives this answer, and stops giving it once the invitation has
+                // expired.
                 Err(JoinError::Refused(JoinRefused::Held(_))) => {}
                 answer => return Ok(answer?),
             }
         }
     }
 
-    /// Saves the data that a new member receives, the ledger last.
-    fn settle(&self, welcome: Welcome) -> Result<Joined, NodeError> {
+    /// Checks the data that a new member receives, and saves it, the ledger last.
+    fn save_welcome(&self, welcome: Welcome) -> Result<Joined, NodeError> {
         let Welcome {
             founding,
             members,
@@ -206,12 +209,12 @@ impl Newcomer {
         identity::save_recovery_key(root, &recovery)?;
         identity::save_members(root, &members)?;
         let mut known = Contacts::read(root, Vec::new());
-        known.hear(inviter.id, contacts);
-        known.keep()?;
+        known.add_reported(inviter.id, contacts);
+        known.save()?;
         if votes {
             identity::mark_candidate(root)?;
         }
-        write(root, &[Record::Learned(Arc::clone(&founding))])?;
+        write_ledger(root, &[Record::Learned(Arc::clone(&founding))])?;
         Ok(Joined {
             household,
             inviter: inviter.name.clone(),
@@ -222,7 +225,8 @@ impl Newcomer {
     }
 }
 
-/// The key of a new device in `root`. That of an earlier attempt is kept.
+/// Creates the key of a new device in `root`, or loads the key of an earlier attempt. Fails if `name` is invalid or
+/// there is a ledger already.
 fn own_key(root: &Path, name: &str) -> Result<SigningKey, NodeError> {
     check_name("device's name", name)?;
     refuse_existing(root)?;

@@ -1,4 +1,8 @@
-//! Finds the devices in this network that invite others.
+//! Finds the devices in this network that invite others, so that a new PC can list the households to join, and nobody
+//! has to type an invitation.
+//!
+//! `discovery` finds all devices. Each one is then asked whether it offers an invitation nearby, and only such a device
+//! answers with its household's name.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -14,7 +18,8 @@ use tokio::time::{Instant, timeout};
 use crate::discovery::{self, BROWSED_MAX};
 use crate::error::NodeError;
 
-/// Lists the devices to ask instead of those that announce themselves, as `ID@ADDRESS` with commas between.
+/// The environment variable that lists the devices to ask instead of those that announce themselves, as `ID@ADDRESS`
+/// with commas between.
 const VARIABLE: &str = "KINFOLIO_NEARBY";
 
 /// How long announcements are collected.
@@ -48,6 +53,7 @@ pub struct Nearby {
     pub unreachable: usize,
 }
 
+/// What a device has answered when it was asked whether it invites others.
 enum Answer {
     Invites(Inviter),
     DoesNotInvite,
@@ -55,7 +61,7 @@ enum Answer {
 }
 
 impl NearbySearch {
-    /// Listens for a moment, and asks all devices that it knows.
+    /// Listens for announcements for a moment, and asks all devices that are known by then.
     ///
     /// # Errors
     /// No key can be made.
@@ -72,13 +78,18 @@ impl NearbySearch {
     /// # Errors
     /// No key can be made.
     pub async fn ask(&self, heard: Vec<Contact>) -> Result<Nearby, NodeError> {
+        // The new device may have no key yet, so it asks with a temporary one.
         let identity = &Identity::new(&SigningKey::from_bytes(&kinfolio_environment::random()))?;
         let asked = self
             .remember(heard)
             .into_iter()
             .map(|(contact, heard_at)| async move {
                 let is_probably_on = heard_at.elapsed() < PROBABLY_ON_FOR;
-                (look(identity, &contact).await, contact, is_probably_on)
+                (
+                    ask_device(identity, &contact).await,
+                    contact,
+                    is_probably_on,
+                )
             });
         let mut nearby = Nearby::default();
         for (answer, contact, is_probably_on) in join_all(asked).await {
@@ -105,7 +116,7 @@ impl NearbySearch {
         Ok(nearby)
     }
 
-    /// Where a device of a recent search is.
+    /// The addresses of a device from a recent search.
     pub fn contact(&self, device: DeviceId) -> Option<Contact> {
         self.known
             .lock()
@@ -116,7 +127,7 @@ impl NearbySearch {
     /// Notes that these devices are on now. Returns all that are known.
     fn remember(&self, contacts: Vec<Contact>) -> Vec<(Contact, Instant)> {
         let mut known = self.known.lock();
-        known.retain(|_, (_, at)| at.elapsed() < REMEMBERED_FOR);
+        known.retain(|_, (_, heard_at)| heard_at.elapsed() < REMEMBERED_FOR);
         for contact in contacts {
             if known.len() < BROWSED_MAX || known.contains_key(&contact.device) {
                 known.insert(contact.device, (contact, Instant::now()));
@@ -126,7 +137,9 @@ impl NearbySearch {
     }
 }
 
-async fn look(identity: &Identity, contact: &Contact) -> Answer {
+/// Asks one device whether it invites others. An answer with control or invisible characters in a name counts as no
+/// invitation.
+async fn ask_device(identity: &Identity, contact: &Contact) -> Answer {
     let asked = kinfolio_transport::look(identity, contact.device, &contact.addresses);
     match timeout(ANSWER_WITHIN, asked).await {
         Ok(Ok(inviter)) if is_legible(&inviter.household) && is_legible(&inviter.name) => {
@@ -153,6 +166,7 @@ pub async fn inviters_among(contacts: Vec<Contact>) -> Result<Vec<(Contact, Invi
     Ok(NearbySearch::default().ask(contacts).await?.inviters)
 }
 
+/// Parses one `ID@ADDRESS` of `VARIABLE`.
 fn parse(text: &str) -> Option<Contact> {
     let (device, address) = text.trim().split_once('@')?;
     Some(Contact {

@@ -1,11 +1,15 @@
-//! The acceptor of a bucket. For each question it reads the stored state, gives the message to the
-//! same [`Synod`] that every device runs, and swaps in the new state. Only then it answers.
+//! Works out the backup's votes. The backup runs no code, so the device that asks plays its part as a Paxos acceptor.
 //!
-//! Any number of devices may do this at the same time. A swap succeeds only if the state is still
-//! the one on which the answer is based, so all devices together act as one acceptor. After an
-//! error it is unknown whether the swap took place. Then the state is read again, and the same
-//! message is processed again: if the swap did take place, the answer is the intended one, and
-//! nothing is written.
+//! The backup's vote at each height is in a *register*, an object that changes only by compare-and-swap. For each
+//! question, the device reads the register, gives the message to the same [`Synod`] that every device runs, and swaps
+//! in the new state. Only then does it have an answer.
+//!
+//! Any number of devices may do this at the same time. A swap succeeds only if the register still has the state on
+//! which the answer is based, so all devices together act as one acceptor. With plain writes, two PCs that cannot reach
+//! each other could both get the backup's vote for different blocks.
+//!
+//! After an error it is unknown whether the swap took place. Then the register is read again, and the same message is
+//! processed again: if the swap did take place, the answer is the intended one, and nothing is written.
 
 use kinfolio_chain::register::{Register, RegisterKey};
 use kinfolio_chain::{DeviceId, Height, Incarnation, store};
@@ -18,12 +22,12 @@ use crate::engine::{Question, ballot_in, ballot_out};
 /// How often a question is retried after another device was faster, or after an error.
 const ATTEMPTS: usize = 5;
 
-/// The last known state of a register.
+/// The contents and the version of a register. `None` if it was never written.
 type Known<V> = Option<(Register, V)>;
 
-/// One device's access to a bucket's votes.
+/// One device's access to the backup's votes.
 pub struct Acceptor<R: Registers> {
-    bucket: DeviceId,
+    backup: DeviceId,
     registers: R,
     /// The last used register, so that it need not be read before each swap.
     known: Option<(RegisterKey, Known<R::Version>)>,
@@ -31,17 +35,18 @@ pub struct Acceptor<R: Registers> {
 
 /// The result of processing a question.
 struct Step {
+    /// The synod's outputs. If there is something to write, the answer is not among them yet.
     answer: Vec<Output<Ledger>>,
     synod: Synod<Ledger>,
-    /// What must be durable before the answer is sent, and its number.
+    /// The register that must be stored before the answer is sent, with the number by which the synod knows that write.
     write: Option<(u64, Register)>,
 }
 
 impl<R: Registers> Acceptor<R> {
-    /// The votes of this bucket in these registers.
-    pub fn new(bucket: DeviceId, registers: R) -> Self {
+    /// The votes of this backup in these registers.
+    pub fn new(backup: DeviceId, registers: R) -> Self {
         Self {
-            bucket,
+            backup,
             registers,
             known: None,
         }
@@ -59,8 +64,8 @@ impl<R: Registers> Acceptor<R> {
             .map_err(VoteError::Store)
     }
 
-    /// The answer to a question, once everything that it promises is in the store. `None` if other
-    /// devices were always faster; the question will be repeated.
+    /// The answer to a question, once everything that the answer promises is in the store. `None` if there is nothing
+    /// to answer, or if other devices won every swap. The engine then repeats the question.
     ///
     /// # Errors
     /// An error of the store, or of the data in it.
@@ -69,23 +74,23 @@ impl<R: Registers> Acceptor<R> {
         question: &Question,
     ) -> Result<Option<Message<Ledger>>, VoteError<R::Error>> {
         if let Message::Ask { read } = question.message {
-            let height = self.highest(question.key).await?;
+            let height = self.highest_accepted(question.key).await?;
             return Ok(Some(Message::Seen { read, height }));
         }
         let key = question.key;
         let mut failure = None;
         if let Message::Accept { height, ballot, .. } = &question.message {
-            // Votes imply history (invariant V): all earlier blocks must be in the store before the
-            // vote is.
-            let kept = self.registers.keep(height - 1).await;
-            kept.map_err(VoteError::Store)?;
+            // Votes imply history (invariant V): all earlier blocks must be in the store before the vote is.
+            let stored = self.registers.keep(height - 1).await;
+            stored.map_err(VoteError::Store)?;
             if ballot.round == 0 && !self.knows(key) {
-                // Most likely there are no votes yet. If there are, the swap fails.
+                // Round 0 comes first, so the register is most likely empty, and reading it can be saved. If it has a
+                // vote, the swap fails.
                 self.known = Some((key, None));
             }
         }
         for _ in 0..ATTEMPTS {
-            let known = match self.known.take().filter(|(of, _)| *of == key) {
+            let known = match self.known.take().filter(|(known_key, _)| *known_key == key) {
                 Some((_, known)) => known,
                 None => match self.read(key).await {
                     Ok(known) => known,
@@ -99,7 +104,7 @@ impl<R: Registers> Acceptor<R> {
             let step = self.step(question, known.as_ref().map(|(register, _)| register))?;
             let Some((number, register)) = step.write else {
                 self.known = Some((key, known));
-                return Ok(first_said(step.answer));
+                return Ok(first_message(step.answer));
             };
             let bytes = register.encode(key).into();
             let expected = known.map(|(_, version)| version);
@@ -109,8 +114,9 @@ impl<R: Registers> Acceptor<R> {
                     let mut synod = step.synod;
                     let mut answer = Vec::new();
                     synod.synced(number, &mut answer);
-                    return Ok(first_said(answer));
+                    return Ok(first_message(answer));
                 }
+                // Another device has changed the register, so the next attempt reads it again.
                 Ok(None) => {}
                 Err(error) => failure = Some(error),
             }
@@ -121,14 +127,18 @@ impl<R: Registers> Acceptor<R> {
         }
     }
 
+    /// Whether the register `key` is the cached one.
     fn knows(&self, key: RegisterKey) -> bool {
-        self.known.as_ref().is_some_and(|(of, _)| *of == key)
+        self.known
+            .as_ref()
+            .is_some_and(|(known_key, _)| *known_key == key)
     }
 
-    /// A height at or above every one at which the bucket has accepted a block. All blocks below it
-    /// are decided; the one at this height may only be accepted. The block below is stored before
-    /// each vote, so no vote can be above the end of the stored blocks.
-    async fn highest(&self, key: RegisterKey) -> Result<Height, VoteError<R::Error>> {
+    /// A height at or above every height at which the backup has accepted a block. All blocks below it are decided; the
+    /// block at this height may only be accepted.
+    ///
+    /// The block below is stored before each vote, so no vote can be above the end of the stored blocks.
+    async fn highest_accepted(&self, key: RegisterKey) -> Result<Height, VoteError<R::Error>> {
         let end = self.registers.end().await.map_err(VoteError::Store)?;
         let register = self.read(RegisterKey { height: end, ..key }).await?;
         let accepted = register.is_some_and(|(register, _)| register.accepted.is_some());
@@ -151,7 +161,7 @@ impl<R: Registers> Acceptor<R> {
         }
     }
 
-    /// Processes a question with the bucket's earlier votes.
+    /// Processes a question in a new synod that starts from the register `before`. Nothing is stored yet.
     fn step(
         &self,
         question: &Question,
@@ -166,7 +176,7 @@ impl<R: Registers> Acceptor<R> {
             nonce: 0,
         };
         let mut synod = Synod::new(Proposer {
-            device: self.bucket,
+            device: self.backup,
             incarnation,
         });
         synod.begin(begin);
@@ -175,14 +185,14 @@ impl<R: Registers> Acceptor<R> {
             Message::Prepare { ballot, .. } | Message::Accept { ballot, .. } => {
                 ballot.proposer.device
             }
-            _ => self.bucket,
+            _ => self.backup,
         };
         synod.receive(from, question.message.clone(), &mut answer);
         let mut write = None;
         for output in &answer {
             match output {
                 Output::Persist(number, record) => {
-                    write = Some((*number, after(before, record)));
+                    write = Some((*number, register_after(before, record)));
                 }
                 Output::Alarm { height, .. } => {
                     return Err(VoteError::TwoBlocks { height: *height });
@@ -198,8 +208,8 @@ impl<R: Registers> Acceptor<R> {
     }
 }
 
-/// The bucket's votes once `record` is durable.
-fn after(before: Option<&Register>, record: &Record<Ledger>) -> Register {
+/// The register that results from adding `record` to `before`.
+fn register_after(before: Option<&Register>, record: &Record<Ledger>) -> Register {
     match record {
         Record::Promise { ballot, .. } => Register {
             promised: ballot_out(*ballot),
@@ -215,14 +225,15 @@ fn after(before: Option<&Register>, record: &Record<Ledger>) -> Register {
     }
 }
 
-fn first_said(answer: Vec<Output<Ledger>>) -> Option<Message<Ledger>> {
+/// The first message that the synod sends, which is its answer to the question.
+fn first_message(answer: Vec<Output<Ledger>>) -> Option<Message<Ledger>> {
     answer.into_iter().find_map(|output| match output {
         Output::Send { message, .. } => Some(message),
         _ => None,
     })
 }
 
-/// The name of a register. Heights of different epochs have different registers.
+/// The name of a register. Each branch has its own registers.
 pub(crate) fn name(key: RegisterKey) -> String {
     format!("{}/{:020}", key.branch.epoch, key.height)
 }
