@@ -95,6 +95,14 @@ pub enum NodeError {
         /// The device that used it.
         name: String,
     },
+    /// The change that adds the invited device may be in the ledger already, so a withdrawal cannot keep it out.
+    #[error(
+        "“{name}” is already being added with that invitation, and joins as soon as most devices are on. To undo this, remove the device then"
+    )]
+    AlreadyJoining {
+        /// The device that uses the invitation.
+        name: String,
+    },
     /// A device nearby has no invitation that is open to others.
     #[error("that device does not invite others any more. Add a device there again")]
     NotInviting,

@@ -148,6 +148,10 @@ async fn let_in(
     node.notify_newcomer();
     let confirmed = invitations.confirmed(&request, member.id).await;
     confirmed.map_err(Refused::Waiting)?;
+    // The majority may have gone while the user compared the words. The invitation can then still be withdrawn.
+    expect_room(&node.status(), &member).map_err(Refused::Before)?;
+    let writing = invitations.begin_writing(request.invitation, member.id);
+    writing.map_err(Refused::Waiting)?;
     let change = Change::Join {
         member: Box::new(member.clone()),
         invitation: request.invitation,

@@ -106,6 +106,9 @@ struct Used {
     progress: Progress,
     /// Whether the user of the new device still has to confirm the check words.
     is_unconfirmed: bool,
+    /// Whether the change that adds the device may be in the ledger. Without a majority that change stays pending, and
+    /// nothing can take it back.
+    may_be_written: bool,
     /// The number of the device's calls that are in progress.
     calls: usize,
     /// When the device's last call ended.
@@ -206,6 +209,9 @@ impl Invitations {
     }
 
     /// Withdraws an invitation that no device has joined with. A device that is waiting is refused.
+    ///
+    /// Fails once the change that adds the device may be in the ledger. For example, the other PC goes off while a
+    /// laptop joins. The laptop becomes a member when that PC is back, so the user must not hear that it is kept out.
     pub(crate) fn withdraw(&self, id: InvitationId) -> Result<(), NodeError> {
         let mut issued = self.issued.lock();
         let entry = issued.get_mut(&id).filter(|entry| !entry.withdrawn);
@@ -214,12 +220,32 @@ impl Invitations {
             Some(used) if used.progress == Progress::Joined => Err(NodeError::InvitationUsed {
                 name: used.name.clone(),
             }),
-            _ => {
+            used => {
+                let joining = used.as_ref().filter(|used| used.may_be_written);
+                let too_late = joining.map(|used| NodeError::AlreadyJoining {
+                    name: used.name.clone(),
+                });
+                // Even if it is too late, the device gets no further answer from this one.
                 entry.withdrawn = true;
                 self.answered.notify_waiters();
-                Ok(())
+                too_late.map_or(Ok(()), Err)
             }
         }
+    }
+
+    /// Must be called before the change that adds `newcomer` is written. Fails if the invitation was withdrawn since the
+    /// user confirmed the device. Both happen under one lock, so a withdrawal that succeeds always keeps the device out.
+    pub(super) fn begin_writing(
+        &self,
+        id: InvitationId,
+        newcomer: DeviceId,
+    ) -> Result<(), JoinRefused> {
+        let mut issued = self.issued.lock();
+        let entry = issued.get_mut(&id).ok_or(JoinRefused::NoInvitation)?;
+        entry.check_usable_by(newcomer)?;
+        let used = entry.used.as_mut().ok_or(JoinRefused::NoInvitation)?;
+        used.may_be_written = true;
+        Ok(())
     }
 
     /// Confirms the device that uses this invitation and shows these check words.
@@ -286,6 +312,7 @@ impl Invitations {
             check_words,
             progress,
             is_unconfirmed: true,
+            may_be_written: false,
             calls: 0,
             last_call_at: Instant::now(),
         });
@@ -353,11 +380,12 @@ impl Invitations {
     }
 
     /// Records the result for the device that has reserved an invitation. If it has not `joined`, the invitation is
-    /// open again.
+    /// open again, unless an earlier call of that device may have written its change.
     pub(super) fn settle(&self, id: InvitationId, joined: bool) {
         if let Some(entry) = self.issued.lock().get_mut(&id) {
             match (&mut entry.used, joined) {
                 (Some(used), true) => used.progress = Progress::Joined,
+                (Some(used), false) if used.may_be_written => {}
                 (used, false) => *used = None,
                 (None, true) => {}
             }
@@ -482,4 +510,62 @@ impl IssuedInvitation {
 
 fn now_s() -> u32 {
     u32::try_from(now_ms() / 1000).unwrap_or(u32::MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const LAPTOP: DeviceId = DeviceId([2; 16]);
+
+    /// An invitation whose device has been confirmed, and for which nothing is written yet.
+    fn confirmed_invitation() -> (Invitations, InvitationId) {
+        let invitation = Invitation {
+            inviter: DeviceId([1; 16]),
+            addresses: Vec::new(),
+            role: Role::Voter,
+            admission: Admission::Confirmed,
+            expires_s: u32::MAX,
+            secret: Secret(Default::default()),
+        };
+        let id = invitation.id();
+        let used = Used {
+            device: LAPTOP,
+            name: "Laptop".to_owned(),
+            check_words: String::new(),
+            progress: Progress::Joining,
+            is_unconfirmed: false,
+            may_be_written: false,
+            calls: 1,
+            last_call_at: Instant::now(),
+        };
+        let entry = IssuedInvitation {
+            invitation,
+            used: Some(used),
+            withdrawn: false,
+            nearby: None,
+            nearby_until_s: 0,
+        };
+        let invitations = Invitations::default();
+        invitations.issued.lock().insert(id, entry);
+        (invitations, id)
+    }
+
+    #[test]
+    fn nothing_is_written_after_a_withdrawal_has_succeeded() {
+        let (invitations, id) = confirmed_invitation();
+        invitations.withdraw(id).unwrap();
+        let refusal = invitations.begin_writing(id, LAPTOP).unwrap_err();
+        assert!(matches!(refusal, JoinRefused::Declined(_)), "{refusal:?}");
+    }
+
+    #[test]
+    fn a_withdrawal_fails_while_the_change_that_adds_the_device_is_pending() {
+        let (invitations, id) = confirmed_invitation();
+        invitations.begin_writing(id, LAPTOP).unwrap();
+        // The laptop asks again, and is refused because there is still no majority.
+        invitations.settle(id, false);
+        let error = invitations.withdraw(id).unwrap_err();
+        assert!(matches!(error, NodeError::AlreadyJoining { .. }), "{error}");
+    }
 }

@@ -1,4 +1,6 @@
-//! Error codes for programs.
+//! Maps each [`LibraryError`] to a [`Code`], from which the API takes its HTTP status and the command its exit code.
+//!
+//! Programs compare the names of the codes, such as `photo_unknown`, so a released name must not change.
 
 use kinfolio_catalog::{ChangeError, SettingsError};
 use kinfolio_node::{JoinError, JoinRefused, NodeError, SubmitError};
@@ -82,7 +84,9 @@ impl LibraryError {
             Self::Submit(SubmitError::Superseded) => Code::Conflict("device_superseded"),
             Self::Node(NodeError::NoInvitation { .. }) => Code::NotFound("invitation_unknown"),
             Self::Node(NodeError::NotInviting) => Code::NotFound("nearby_gone"),
-            Self::Node(NodeError::InvitationUsed { .. }) => Code::Conflict("invitation_used"),
+            Self::Node(NodeError::InvitationUsed { .. } | NodeError::AlreadyJoining { .. }) => {
+                Code::Conflict("invitation_used")
+            }
             Self::Node(NodeError::NoJoinRequest { .. }) => Code::Conflict("nobody_asks"),
             Self::Node(NodeError::OtherCheckWords { .. }) => Code::Conflict("other_check_words"),
             Self::Node(NodeError::Join(JoinError::Refused(JoinRefused::NameTaken(_)))) => {
