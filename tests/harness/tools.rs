@@ -47,6 +47,16 @@ pub fn installed(path: &str) -> PathBuf {
     tool
 }
 
+/// A folder with photos of real cameras from Debian's packages. Without that folder, the test is noted as skipped.
+#[must_use]
+pub fn real_photos() -> Option<PathBuf> {
+    let folder = in_cache("tools/real-photos");
+    if !folder.is_dir() {
+        return crate::skip::none("the photos from Debian are missing: run scripts/install test");
+    }
+    Some(folder)
+}
+
 /// Where a file is in the cache, if it is installed.
 pub(crate) fn in_cache(path: &str) -> PathBuf {
     let home = || env::home_dir().unwrap_or_default().join(".cache");

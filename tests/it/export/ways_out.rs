@@ -305,9 +305,20 @@ fn copies_of_public_photos_have_their_date_and_no_place_or_person() {
     if !public.is_dir() {
         return harness::skip::because("there are no public photos");
     }
+    assert_copies_keep_only_their_date(&public);
+}
+
+#[test]
+fn copies_of_debians_photos_have_their_date_and_no_place_or_person() {
+    if let Some(folder) = harness::tools::real_photos() {
+        assert_copies_keep_only_their_date(&folder);
+    }
+}
+
+fn assert_copies_keep_only_their_date(folder: &Path) {
     let home = Household::found();
-    // Some of them are damaged or empty.
-    let _ = home.run(["import", public.to_str().unwrap()]);
+    // Some of the files are damaged or empty.
+    let _ = home.run(["import", folder.to_str().unwrap()]);
     let node = home.serve();
     let (visitor, photos) = shared(&home, &node);
     for (number, (way, ..)) in WAYS.into_iter().enumerate().take(harness::size(1, 2)) {

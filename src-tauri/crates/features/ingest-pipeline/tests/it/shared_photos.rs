@@ -1,5 +1,5 @@
-//! Compares imports of real photos with exiftool, if a folder of them exists beside the project. They cannot be
-//! distributed with it.
+//! Compares imports of real photos with exiftool. The photos cannot be distributed with the project, so they come from
+//! Debian's packages, and from a folder beside the project if that exists.
 
 use std::collections::HashMap;
 use std::path::Path;
@@ -27,16 +27,28 @@ fn exiftool(folder: &Path) -> Option<HashMap<String, [String; 3]>> {
 }
 
 #[test]
+fn dates_and_positions_of_debians_photos_agree_with_exiftool() {
+    if let Some(folder) = harness::tools::real_photos() {
+        assert_agrees_with_exiftool(&folder, 20, 4);
+    }
+}
+
+#[test]
 fn dates_and_positions_agree_with_exiftool() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../../../shared/photos");
     let Ok(folder) = folder.canonicalize() else {
         harness::skip::because("no folder of real photos here");
         return;
     };
+    assert_agrees_with_exiftool(&folder, 50, 15);
+}
+
+/// The least numbers of photos with a date and with a position make sure that something was compared.
+fn assert_agrees_with_exiftool(folder: &Path, dated_min: usize, located_min: usize) {
     let house = House::new();
-    let import = house.import(std::slice::from_ref(&folder));
+    let import = house.import(&[folder.to_owned()]);
     assert_eq!(import.rejected, []);
-    let Some(expected) = exiftool(&folder) else {
+    let Some(expected) = exiftool(folder) else {
         harness::skip::because("no exiftool here");
         return;
     };
@@ -69,7 +81,7 @@ fn dates_and_positions_agree_with_exiftool() {
         }
     }
     assert!(
-        dated >= 50 && located >= 15,
+        dated >= dated_min && located >= located_min,
         "{dated} dated, {located} located"
     );
     // The folder `orientation` contains one image in all eight orientations.
