@@ -1,8 +1,10 @@
-//! Which devices and backups hold each original, and whether that makes it safe.
+//! Tracks which devices and backups hold each original, and whether that makes the photo safe.
 //!
-//! From feature level 3 on, each device records whether the backup's folder is on its own disk. Until a PC has done
-//! that, the folder may be one that it shares. So the others count a photo that is only there and on that PC as having
-//! one copy, and that stays so if the PC never sees the folder.
+//! - [`safety`] decides whether an original is safe, has one copy, or is lost.
+//! - [`copy_counts`] adds up these answers for the status line.
+//! - [`substitutes`] picks another version of a photo if the requested version is not available.
+//! - [`suspects`] collects the copies that have to be checked again.
+//! - [`download_progress`] says how many originals this device still lacks.
 
 pub mod copy_counts;
 pub mod download_progress;
@@ -23,7 +25,7 @@ use suspects::SuspectCopies;
 pub struct Copies {
     /// Where the backup is, if there is one.
     pub known_backup: Arc<dyn KnownBackup>,
-    /// How many originals each place holds, once they are counted.
+    /// How many originals each device and backup holds. `None` until the first count has finished.
     pub counts: watch::Sender<Option<CopyCounts>>,
     /// The download progress of the originals that this device keeps.
     pub downloads: watch::Sender<DownloadProgress>,

@@ -1,4 +1,8 @@
-//! What can go wrong in any part of a library, with what the user needs to fix it.
+//! [`LibraryError`], the error type of the core and of all features.
+//!
+//! Its variants are the failures that can happen in any part of a library. Each text says what happened and what the
+//! user can do, and each error has a stable [`Code`] for programs. An error that only one feature has implements
+//! [`FeatureError`] in that feature's crate, so the core need not know it.
 
 mod code;
 mod conversion;
@@ -18,7 +22,7 @@ use kinfolio_search::{IndexError, QueryError};
 use kinfolio_stores::OriginalError;
 use kinfolio_stores::preview_store::PreviewError;
 
-use words::{beginning, copy_locations, end, node_advice, submit_advice};
+use words::{copy_locations, node_advice, retry_advice, saved_prefix, submit_advice};
 
 pub use code::Code;
 pub use conversion::{IoContext, node_error, original_error, preview_error};
@@ -187,7 +191,7 @@ pub enum LibraryError {
         /// The library's folder.
         path: PathBuf,
     },
-    /// The disk is full, and the ledger may be partly written.
+    /// The disk became full while the ledger was written, so the change may or may not have been recorded.
     #[error(
         "the disk that holds {path} is full: free some space, then check whether the change took effect before you try again"
     )]
@@ -206,7 +210,7 @@ pub enum LibraryError {
     /// The disk is full, and the catalogue or index cannot be updated.
     #[error(
         "{}the disk that holds {path} is full, so the {what} cannot be updated: free some space{}",
-        beginning(*.recorded), end(*.recorded)
+        saved_prefix(*.recorded), retry_advice(*.recorded)
     )]
     BehindFull {
         /// The part that is out of date.
@@ -217,7 +221,7 @@ pub enum LibraryError {
         path: PathBuf,
     },
     /// The catalogue or index cannot be updated from the ledger.
-    #[error("{}the {what} cannot be updated: {why}{}", beginning(*.recorded), end(*.recorded))]
+    #[error("{}the {what} cannot be updated: {why}{}", saved_prefix(*.recorded), retry_advice(*.recorded))]
     Behind {
         /// The part that is out of date.
         what: &'static str,
@@ -291,7 +295,8 @@ pub trait FeatureError: Error + Send + Sync + 'static {
         None
     }
 
-    /// The longest pause before a worker whose errors people see tries again.
+    /// The longest pause before a worker tries again after this error. It applies to workers with `Errors::Shown`, and
+    /// to errors that are charged for.
     fn longest_pause(&self) -> Duration {
         Duration::MAX
     }
@@ -321,7 +326,7 @@ impl From<tokio::task::JoinError> for LibraryError {
 }
 
 impl LibraryError {
-    /// The error of a feature, if this is one of that type.
+    /// Returns the feature's own error, if this error wraps one of the type `E`.
     pub fn of_feature<E: FeatureError>(&self) -> Option<&E> {
         match self {
             Self::Feature(error) => (&**error as &dyn Error).downcast_ref(),
@@ -329,7 +334,8 @@ impl LibraryError {
         }
     }
 
-    /// `doing` (a verb) to `path` failed with `source`. A full disk gets its own error.
+    /// The error for a failed file operation. `doing` is a verb such as `"read"`. A full disk becomes
+    /// [`LibraryError::DiskFull`].
     pub fn io(doing: &'static str, path: &Path, source: io::Error) -> Self {
         let path = path.to_path_buf();
         if is_disk_full(&source) {

@@ -1,4 +1,7 @@
-//! The events of the core, and how a crate passes on its events.
+//! The events that the core publishes when the library changes, such as a new block or changed photos.
+//!
+//! The code that opens a library passes a [`Listener`], which forwards the events to clients, so that the UI knows what
+//! to reload. Features use the same `Listener` type for their own events.
 
 use std::sync::Arc;
 
@@ -8,7 +11,7 @@ use kinfolio_node::BlockHash;
 /// Receives events. It must not block.
 pub type Listener<T> = Arc<dyn Fn(T) + Send + Sync>;
 
-/// An event.
+/// Something that has changed in the library.
 #[derive(Clone, Debug)]
 pub enum Event {
     /// The catalogue has applied a new block.

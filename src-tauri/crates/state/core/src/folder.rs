@@ -1,4 +1,5 @@
-//! A library's folder on this device: its paths, its lock, and the small files in it.
+//! A library's folder on this device: its paths ([`layout`]), its lock and small files ([`files`]), this device's
+//! settings ([`device_settings`]), its access rights ([`permissions`]) and the API's [`token`].
 
 pub mod device_settings;
 pub mod files;

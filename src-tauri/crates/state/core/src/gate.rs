@@ -1,9 +1,16 @@
-//! The one place that decides whether a change may make a photo or its details visible to more people.
-//! `docs/internals/gate.md` explains it with examples.
+//! The gate decides whether a change may make a photo or its details visible to more people. `docs/internals/gate.md`
+//! explains it with examples.
 //!
-//! The gate predicts nothing. The catalogue applies the edits in memory, and [`exposure`] compares what each link sends
-//! before and after. Who has caused the change then decides the [`Answer`]. Every edit passes here, because
-//! `writing/submit.rs` and the adoption of other devices' work ask the gate themselves.
+//! For example, the grandparents have a link to the album *Lake*. Somebody writes a private caption into one of its
+//! files in Lightroom, and a watched folder imports the file. Without the gate, the link would send that caption
+//! although no person has agreed to it.
+//!
+//! The gate predicts nothing. It applies the edits to a view in memory, which is called a *trial*, and `exposure`
+//! compares what each link sends before and after. The [`Cause`] of the change then decides whether it is applied,
+//! refused until a person agrees, or *held*. `holding` splits a held edit into a harmless part and a part that waits.
+//!
+//! Every edit passes here: `writing/submit.rs` asks the gate for this device's edits, and `others` has the entry points
+//! for the work of other branches and stolen devices.
 
 mod exposure;
 mod holding;
@@ -22,19 +29,21 @@ use crate::error::{Code, FeatureError, Result};
 use crate::reading::query::Searcher;
 use crate::{Core, messages};
 pub use exposure::{Exposure, Kind};
-use holding::{Holding, Step};
+use holding::{EditSplitter, Step};
 
-/// A person's action is tried in parts of about this many bytes, which is 20,000 photos. That bounds the memory.
+/// A person's action is tried in parts of about this many bytes, which is 20,000 photos. That bounds the memory of a
+/// trial.
 const TRIAL_BYTES: usize = 600_000;
 
-/// What a person has said about links.
+/// Whether the person who makes a change agrees that links show more because of it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Share {
-    /// They want to be asked before a link shows more photos.
+    /// The person wants to be asked before a link shows more photos.
     Ask,
-    /// Nothing. Released commands and routes have applied such a change, so only the worst is refused.
+    /// The request does not mention links. Released commands and routes have applied such changes, so the person is
+    /// asked only if a link would show a hidden, trashed or purged photo.
     Unsaid,
-    /// They agree.
+    /// The person agrees.
     Yes,
 }
 
@@ -43,10 +52,10 @@ pub enum Share {
 pub enum Cause {
     /// A person, who can be asked.
     Person(Share),
-    /// A program or a command has brought files or details, for these albums.
+    /// A program or a command has brought files or details. The list has the albums that it has named for them.
     Delivery(Vec<String>),
-    /// Nobody can be asked now, as with a watched folder, a changed file or an import in the app. A person has named
-    /// these albums for it.
+    /// Nobody can be asked now, as with a watched folder, a changed file or an import in the app. The list has the
+    /// albums that a person has named for these files, and so has agreed to.
     Unattended(Vec<String>),
     /// Another branch of the ledger or a stolen device, whose own gate cannot be relied on.
     Outsider,
@@ -55,24 +64,29 @@ pub enum Cause {
 /// What happens to a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Answer {
+    /// The change is written.
     Apply,
     /// Nothing is written, and the caller asks a person.
     Ask,
-    /// It is recorded, and waits until a person applies it or the link ends.
+    /// The change is recorded without effect, until a person applies it or the link ends.
     Hold,
 }
 
 impl Cause {
+    /// Decides about one exposure. This is the table in `docs/internals/gate.md`, and the first matching arm counts.
     fn answer(&self, exposure: &Exposure) -> Answer {
         use Kind::{Details, FileChanged, Joins, NewPhoto, Returns, Unhides};
         let is_named = |albums: &[String]| albums.contains(&exposure.album);
         match (self, exposure.kind) {
             (Self::Outsider, _) => Answer::Hold,
+            // Unhiding a photo needs consent only if it comes from an outsider. If a link would show the photo, that is
+            // a separate exposure of the kind `Returns`.
             (Self::Person(Share::Yes), _) | (_, Unhides) => Answer::Apply,
             (Self::Person(_), Returns) | (Self::Person(Share::Ask), NewPhoto | Joins) => {
                 Answer::Ask
             }
             (Self::Person(_), _) | (_, NewPhoto) => Answer::Apply,
+            // From here on the cause is a delivery or unattended, so nobody can be asked.
             (_, FileChanged) => Answer::Hold,
             (Self::Delivery(albums) | Self::Unattended(albums), Joins | Returns)
                 if is_named(albums) =>
@@ -102,28 +116,30 @@ impl FeatureError for ShowsMore {
     }
 }
 
-/// What may be written of some edits.
+/// The gate's result for some edits: the payloads to write.
 #[derive(Debug, Default)]
 pub struct Passed {
-    /// For each of them, what is applied now. That is empty if all of it waits.
+    /// For each given edit, in the same order, the part that is applied now. A payload is empty if the whole edit is
+    /// held.
     pub now: Vec<Bytes>,
-    /// Further edits, with the records of what waits.
+    /// Further edits to write: extra parts of the edits that were split, and the records of the held changes.
     pub more: Vec<Bytes>,
-    /// What the edits would have exposed.
+    /// What the edits would have exposed if nothing had been held.
     pub held: Vec<Exposure>,
 }
 
-/// The gate for one state of a library.
+/// Checks edits against one view of a library.
 pub struct Gate {
-    /// Always with hidden photos.
+    /// The state against which edits are checked. It always includes hidden photos.
     view: View,
-    /// `None` during a restore, and while the library opens. Any changed photo may match a smart album then.
+    /// `None` during a restore, and while the library opens. Any changed photo is then assumed to match a smart album.
     searcher: Option<Searcher>,
     here: DeviceId,
-    /// The files of the adopted changes that are held, once [`Gate::adopt`] has needed them.
+    /// The files that held changes from other branches are about. [`Gate::adopt`] reads them when it first needs them.
     held_files: Option<BTreeSet<FileHash>>,
-    /// Whether the batches of a stolen device will be judged, which may build on those of trusted ones.
-    expects_thief: bool,
+    /// Whether batches of a stolen device will be checked. They may build on the batches of trusted devices, so those
+    /// have to be applied to `view` too.
+    expects_stolen_device: bool,
 }
 
 impl Gate {
@@ -134,7 +150,7 @@ impl Gate {
             searcher: core.searcher(),
             here: core.device(),
             held_files: None,
-            expects_thief: false,
+            expects_stolen_device: false,
         }
     }
 
@@ -145,7 +161,7 @@ impl Gate {
             searcher: None,
             here,
             held_files: None,
-            expects_thief: false,
+            expects_stolen_device: false,
         }
     }
 
@@ -154,7 +170,8 @@ impl Gate {
         &self.view
     }
 
-    /// Checks all edits of one action, before the first of them is written. Returns the cause to write them with.
+    /// Checks all edits of a person's action before the first of them is written, so that the action is not left half
+    /// done. Returns the cause with which to write the edits, which spares them a second trial.
     ///
     /// # Errors
     /// [`ShowsMore`], or the catalogue cannot be read.
@@ -163,18 +180,20 @@ impl Gate {
         let source = self.view.own_source(self.here)?;
         let mut exposed = Vec::new();
         let mut bytes = 0;
-        let is_same_part = |one: &Bytes, _: &Bytes| {
-            bytes += one.len();
+        // Ends a part once it has `TRIAL_BYTES`, and resets the counter for the next part.
+        let is_same_part = |payload: &Bytes, _: &Bytes| {
+            bytes += payload.len();
             bytes < TRIAL_BYTES || std::mem::take(&mut bytes) == 0
         };
         for part in Vec::from_iter(payloads.chunk_by(is_same_part)) {
             if self.may_expose(&cause, part)? {
-                exposed.extend(self.objections(&cause, &source, part).await?.0);
+                exposed.extend(self.forbidden_exposures(&cause, &source, part).await?.0);
             }
         }
-        let albums = BTreeSet::from_iter(exposed.iter().map(|one| one.album.as_str()));
+        let albums = BTreeSet::from_iter(exposed.iter().map(|exposure| exposure.album.as_str()));
         let albums = Vec::from_iter(albums).join(", ");
-        let warning = match BTreeSet::from_iter(exposed.iter().map(|one| one.photo)).len() {
+        let warning = match BTreeSet::from_iter(exposed.iter().map(|exposure| exposure.photo)).len()
+        {
             0 => return Ok(Cause::Person(Share::Yes)),
             1 => messages::LINK_SHOWS_ONE_MORE.with("albums", albums),
             count => messages::LINK_SHOWS_MORE
@@ -184,7 +203,8 @@ impl Gate {
         Err(ShowsMore(warning).into())
     }
 
-    /// Decides about edits that this device is about to write.
+    /// Decides about edits that this device is about to write. A person's edits pass as a whole or fail with
+    /// [`ShowsMore`]. The edits of any other cause are never refused, but parts of them may be held.
     pub(crate) async fn pass(&self, cause: &Cause, payloads: Vec<Bytes>) -> Result<Passed> {
         if let Cause::Person(share) = cause {
             self.ask(*share, &payloads).await?;
@@ -195,37 +215,41 @@ impl Gate {
         Ok(Passed::all(payloads))
     }
 
-    /// Holds more and more of the edits, until the rest exposes nothing. Also returns the view after that rest.
+    /// Holds more of the edits with each [`Step`], until the rest exposes nothing. Also returns the view in which that
+    /// rest is applied.
     async fn hold(
         &self,
         cause: &Cause,
         source: &Source,
         payloads: Vec<Bytes>,
     ) -> Result<(Passed, View)> {
-        let (mut exposed, mut after) = self.objections(cause, source, &payloads).await?;
+        let (mut exposed, mut after) = self.forbidden_exposures(cause, source, &payloads).await?;
         if exposed.is_empty() {
             return Ok((Passed::all(payloads), after));
         }
-        let mut holding = Holding::new(payloads, exposed.clone());
+        let mut splitter = EditSplitter::new(payloads, exposed.clone());
         for step in Step::ALL {
-            if !exposed.is_empty() && holding.take(step, &exposed, (&self.view, &after))? {
-                (exposed, after) = self.objections(cause, source, &holding.applied()).await?;
+            if !exposed.is_empty() && splitter.take(step, &exposed, (&self.view, &after))? {
+                (exposed, after) = self
+                    .forbidden_exposures(cause, source, &splitter.applied())
+                    .await?;
             }
         }
-        Ok((holding.finish(self.here, *cause == Cause::Outsider), after))
+        Ok((splitter.finish(self.here, *cause == Cause::Outsider), after))
     }
 
-    /// What these edits of this device would expose now, without regard to their cause.
+    /// Everything that these edits of this device would expose now, whatever their cause.
     pub(crate) async fn exposed_by(&self, payloads: &[Bytes]) -> Result<Vec<Exposure>> {
         let source = self.view.own_source(self.here)?;
+        // An outsider is allowed nothing, so no exposure is filtered out.
         Ok(self
-            .objections(&Cause::Outsider, &source, payloads)
+            .forbidden_exposures(&Cause::Outsider, &source, payloads)
             .await?
             .0)
     }
 
-    /// What edits expose although their cause does not allow that, and the view after them.
-    async fn objections(
+    /// Tries the edits in memory. Returns the exposures that their cause does not allow, and the view after the edits.
+    async fn forbidden_exposures(
         &self,
         cause: &Cause,
         source: &Source,
@@ -235,25 +259,28 @@ impl Gate {
         let mut exposed = exposure::find(self, &after, changed).await?;
         let edits = payloads
             .iter()
-            .filter_map(|one| LibraryEdit::decode(one).ok());
+            .filter_map(|payload| LibraryEdit::decode(payload).ok());
+        // Nobody in Kinfolio has chosen what another program does to a file, so such exposures get a stricter kind.
         let by_file = BTreeSet::from_iter(edits.flat_map(|edit| changed_elsewhere(&edit)));
-        for one in &mut exposed {
-            let is_by_file = one.files.iter().any(|id| by_file.contains(id));
-            if is_by_file && !matches!(one.kind, Kind::Returns | Kind::Unhides) {
-                one.kind = Kind::FileChanged;
+        for exposure in &mut exposed {
+            let is_by_file = exposure.files.iter().any(|id| by_file.contains(id));
+            if is_by_file && !matches!(exposure.kind, Kind::Returns | Kind::Unhides) {
+                exposure.kind = Kind::FileChanged;
             }
         }
-        exposed.retain(|one| cause.answer(one) != Answer::Apply);
+        exposed.retain(|exposure| cause.answer(exposure) != Answer::Apply);
         Ok((exposed, after))
     }
 
-    /// Whether edits need a trial. Without a link, this device's own edits cost one look at the albums.
+    /// A quick check whether the edits need a trial at all. Without a link, this device's own edits cost only one look
+    /// at the albums.
     fn may_expose(&self, cause: &Cause, payloads: &[Bytes]) -> Result<bool> {
         if *cause == Cause::Person(Share::Yes) {
             return Ok(false);
         }
         let has_links = self.view.has_links(now_ms())?;
         if *cause == Cause::Outsider {
+            // An outsider must not unhide a photo either, even if there is no link.
             return Ok(has_links || self.view.clone().without_hidden().withholds_any()?);
         }
         if !has_links {
@@ -263,9 +290,10 @@ impl Gate {
         let has_search = albums.values().any(|album| album.search.is_some());
         for edit in payloads
             .iter()
-            .filter_map(|one| LibraryEdit::decode(one).ok())
+            .filter_map(|payload| LibraryEdit::decode(payload).ok())
         {
             let edits = match edit {
+                // The ledger records only which action is undone, so look at the edits of that action.
                 LibraryEdit::Undo(name) => self.view.repetition(name)?,
                 edit => vec![edit],
             };
@@ -278,7 +306,8 @@ impl Gate {
         Ok(false)
     }
 
-    /// Whether an edit, or its undo, can do anything that its cause does not allow. If in doubt, it can.
+    /// Whether an edit, or its undo, could expose something that its cause does not allow. If in doubt, the answer is
+    /// yes. `has_search` says whether any album with a link is a smart album.
     fn may_show(&self, cause: &Cause, edit: &LibraryEdit, has_search: bool) -> Result<bool> {
         Ok(match edit {
             LibraryEdit::Change { change, .. } if matches!(cause, Cause::Person(_)) => {
@@ -295,6 +324,8 @@ impl Gate {
                 let has_copies = picture
                     .transpose()?
                     .is_some_and(|copies| !copies.is_empty());
+                // A file that is entirely new to the library is always allowed. A trial is needed only for a new
+                // version, a copy of a known picture, or a file that is added again.
                 photo.change.is_some() || has_copies || self.view.contains(&photo.id)?
             }
             LibraryEdit::LabelMoved(_) | LibraryEdit::Settings(_) => true,
@@ -304,6 +335,7 @@ impl Gate {
 }
 
 impl Passed {
+    /// The result if nothing is held.
     fn all(now: Vec<Bytes>) -> Self {
         Self {
             now,
@@ -312,7 +344,7 @@ impl Passed {
     }
 }
 
-/// The files of an edit that follows what another program has done to them.
+/// The files of an edit, if the edit records that another program has changed or moved them.
 fn changed_elsewhere(edit: &LibraryEdit) -> Vec<FileHash> {
     match edit {
         LibraryEdit::PhotoAdded(photo) if photo.change.is_none() => Vec::new(),

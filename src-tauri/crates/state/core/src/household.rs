@@ -1,4 +1,5 @@
-//! The household as this device sees it: its settings, the other devices and their standing.
+//! The household as this device sees it: the shared [`settings`], the other devices ([`peers`]), the reports of removed
+//! and stolen devices ([`standing`]), and the folders in place that lost devices have left behind ([`former_folders`]).
 
 pub mod former_folders;
 pub mod peers;

@@ -1,7 +1,10 @@
-//! What every feature of a library builds on: the ledger's node, the catalogue, the index, the stores of originals and
-//! previews, submitting edits, and the loop of the background workers.
+//! The core of an open library, on which every feature builds.
 //!
-//! It knows no feature. What features need from each other is declared in [`services`].
+//! [`Core`] owns the ledger's node, the catalogue and the search index that follow the ledger ([`projection`]), the
+//! files of photos ([`stores`]) and the background work ([`tasks`]). Features ask questions through [`reading`], and
+//! submit edits through [`writing`], where each edit passes the [`gate`].
+//!
+//! The core knows no feature. What features need from each other is declared as traits in [`services`].
 
 pub mod backup_name;
 pub mod copies;
@@ -50,6 +53,7 @@ use writing::Writing;
 #[derive(Clone)]
 pub struct Core {
     inner: Arc<Inner>,
+    /// Whether reads through this handle include hidden photos. See [`Core::showing_hidden`].
     shows_hidden: bool,
 }
 
@@ -60,12 +64,12 @@ struct Inner {
     stores: Stores,
     copies: Copies,
     former_folders: household::former_folders::Cache,
-    /// Weak, because recognition holds on to the core.
+    /// The reference is weak, because recognition holds a `Core`, and a cycle would keep the library open.
     findings: OnceLock<Weak<dyn Findings>>,
     tasks: Tasks,
     power: Power,
     listener: Listener<Event>,
-    /// It is dropped last, so its lock is held until all files are closed.
+    /// This field must stay last. Fields are dropped in order, so the folder's lock is held until all files are closed.
     folder: Folder,
 }
 
@@ -117,12 +121,13 @@ impl Core {
         &self.inner.writing
     }
 
-    /// Lets the gate find out what the searches of albums show.
+    /// Gives the core the findings of recognition, which the gate needs to run the searches of smart albums. Only the
+    /// first call has an effect.
     pub fn search_with(&self, findings: &Arc<dyn Findings>) {
         self.inner.findings.get_or_init(|| Arc::downgrade(findings));
     }
 
-    /// Searches in all photos. `None` while the library opens or closes.
+    /// A searcher that includes hidden photos. `None` while the library opens or closes.
     fn searcher(&self) -> Option<reading::query::Searcher> {
         let findings = self.inner.findings.get()?.upgrade()?;
         Some(reading::query::Searcher::new(
@@ -171,10 +176,11 @@ impl Core {
     pub fn belongs(&self) -> bool {
         let status = self.inner.node.status();
         let mut members = status.members.iter();
-        members.any(|one| one.id == status.device.id)
+        members.any(|member| member.id == status.device.id)
     }
 
-    /// Whether background work may write to the ledger. That needs no majority.
+    /// Whether background work may write to the ledger: this device is a member, and is in good standing or repairing
+    /// its ledger. No majority is needed, because edits can stay pending.
     pub fn may_record(&self) -> bool {
         self.belongs()
             && matches!(
@@ -183,11 +189,13 @@ impl Core {
             )
     }
 
-    pub(crate) fn tell(&self, event: Event) {
+    /// Passes an event to the listener.
+    pub(crate) fn emit(&self, event: Event) {
         (self.inner.listener)(event);
     }
 
-    /// The ledger's error, with the library's folder if the disk is full.
+    /// Converts an error of the node that occurred while edits were submitted. For a full disk, the result says whether
+    /// the edits may have been recorded.
     pub fn submit_error(&self, error: SubmitError) -> LibraryError {
         match error {
             SubmitError::NotTaken(_) if error.is_disk_full() => LibraryError::NotRecorded {

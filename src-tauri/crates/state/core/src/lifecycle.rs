@@ -1,4 +1,5 @@
-//! Founding a library, opening it, and moving it to another disk.
+//! The life of a library's folder: creating it ([`founding`]), opening it ([`opening`]), and moving it to another disk
+//! ([`location`]).
 
 pub mod founding;
 pub mod location;

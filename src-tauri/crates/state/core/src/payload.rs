@@ -1,4 +1,5 @@
-//! What goes into the payload of an edit besides the edit itself, and how much fits.
+//! Creates the `EditContext` that is encoded with an edit: when the edit was written, and to which undoable action it
+//! belongs. Also limits how many photos one edit may list.
 
 use kinfolio_catalog::{ActionId, EditContext};
 use kinfolio_environment::{now_ms, random};

@@ -1,5 +1,9 @@
-//! Takes the pending edits of other devices from bundles, wherever those are. `docs/internals/ledger.md` has the
-//! design.
+//! Takes the pending edits of other devices, so that a household keeps working without a majority.
+//!
+//! For example, two PCs are never on at the same time, so they cannot decide a block. Each puts its pending batches
+//! into the backup as *bundles*, and [`take`] lets the other PC show them. The backup and the devices in reach both
+//! implement [`Source`]. Each batch passes the gate first, because it may come from a stolen device.
+//! `docs/internals/ledger.md` has the design.
 
 mod devices;
 
@@ -18,9 +22,9 @@ pub(crate) use devices::FromDevices;
 
 pub use devices::{Offer, has_heard_all};
 
-/// A place with bundles.
+/// Somewhere to read bundles from: the backup, or another device.
 pub trait Source: Sync {
-    /// What it calls a bundle.
+    /// What identifies a bundle in this source, besides its range of edits.
     type Name: Ord + Send + Sync;
 
     /// The bytes of a bundle. `None` if it is gone.
@@ -31,24 +35,24 @@ pub trait Source: Sync {
     ) -> impl Future<Output = Result<Option<Bytes>>> + Send;
 }
 
-/// The bundles of a source, those of each device in the order in which they were written.
+/// The bundles of a source. The map's order puts the bundles of each device in the order in which they were written.
 pub type Listing<Name> = BTreeMap<(EditRange, Name), Finding>;
 
 /// What is known about a bundle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Finding {
-    /// It was not read, or it builds on edits that are not here.
+    /// The bundle was not read yet, or its edits could not be taken yet.
     Open,
-    /// It is intact, and this device has all its edits.
+    /// The bundle is intact, and this device has all its edits.
     Good,
-    /// It is intact, but its author was removed before it was found.
+    /// The bundle is intact, but its author was removed before it was found.
     Late,
-    /// It cannot be used.
+    /// The bundle cannot be used.
     Refused(BundleError),
 }
 
-/// Reads the open bundles that `is_wanted` accepts, and takes their new edits if the gate lets them pass. Returns
-/// whether there were any.
+/// Reads the bundles with [`Finding::Open`] that `is_wanted` accepts, and gives their new edits to the node if the gate
+/// lets them pass. Updates the findings in `listing`, and returns whether any batch was taken.
 pub async fn take<S: Source>(
     (node, gate): (&Node, &mut Gate),
     source: &S,
@@ -69,17 +73,20 @@ pub async fn take<S: Source>(
             wanted.push((*range, name));
         }
     }
-    hear_reports(gate, source, wanted).await?;
+    apply_reports(gate, source, wanted).await?;
     let mut taken = 0;
-    // Devices build on each other's edits, so each pass can open the way for another one.
+    // Devices build on each other's edits, so a bundle that has to wait in one pass may be taken in the next.
     loop {
         let before = taken;
-        let mut held_up = BTreeSet::new();
+        // The devices with a bundle that has to wait. Their later bundles are skipped in this pass.
+        let mut blocked_devices = BTreeSet::new();
         for ((range, name), finding) in listing
             .iter_mut()
             .filter(|(_, finding)| **finding == Finding::Open)
         {
-            if held_up.contains(&range.author.device) || !is_wanted(range, holding(*range).await?) {
+            if blocked_devices.contains(&range.author.device)
+                || !is_wanted(range, holding(*range).await?)
+            {
                 continue;
             }
             let Some(bytes) = source.read(*range, name).await? else {
@@ -98,17 +105,18 @@ pub async fn take<S: Source>(
                 (Err(error), _) => *finding = Finding::Refused(error),
                 (Ok(_), Holding::Decided | Holding::Pending) => *finding = Finding::Good,
                 (Ok(_), Holding::Late) => *finding = Finding::Late,
-                (Ok(_), Holding::Missing) => _ = held_up.insert(range.author.device),
+                (Ok(_), Holding::Missing) => _ = blocked_devices.insert(range.author.device),
             }
         }
-        if taken == before || held_up.is_empty() {
+        if taken == before || blocked_devices.is_empty() {
             return Ok(taken > 0);
         }
     }
 }
 
-/// One device may report the theft of another whose bundles come first. A restored PC finds both in the backup.
-async fn hear_reports<S: Source>(
+/// Gives the gate the reports in all these bundles before any bundle is checked. One device may report the theft of
+/// another device whose bundles come first in the listing, as when a restored PC finds both in the backup.
+async fn apply_reports<S: Source>(
     gate: &mut Gate,
     source: &S,
     bundles: Vec<(EditRange, &S::Name)>,
@@ -123,13 +131,14 @@ async fn hear_reports<S: Source>(
             .iter()
             .flat_map(|bundle| &bundle.batches)
         {
-            gate.hear_reports(batch)?;
+            gate.apply_reports(batch)?;
         }
     }
-    gate.expect(&devices)
+    gate.expect_batches_of(&devices)
 }
 
-/// A stolen device's bundle that does not pass stays where it is. A person is asked about it after the removal.
+/// Whether the gate lets all batches of a bundle pass. A stolen device's bundle that does not pass stays where it is,
+/// and a person is asked about it after the removal.
 async fn passes(gate: &mut Gate, bundle: &Bundle) -> Result<bool> {
     for batch in &bundle.batches {
         if !gate.may_carry(batch).await? {
@@ -139,8 +148,9 @@ async fn passes(gate: &mut Gate, bundle: &Bundle) -> Result<bool> {
     Ok(true)
 }
 
-/// The name of a voter that may run a version which merges without notes. As long as there is one, no pending edits
-/// of others are taken. `updated` are devices that have just shown that they know bundles.
+/// The name of a voter whose version may not understand the *notes* in which a batch names the pending edits that its
+/// author had seen. As long as there is such a voter, no pending edits of other devices are taken. `updated` has the
+/// devices that have just shown that they know bundles.
 pub fn outdated_voter(core: &Core, updated: &BTreeSet<DeviceId>) -> Result<Option<String>> {
     let view = core.projection().view();
     let status = core.node().status();
@@ -154,11 +164,11 @@ pub fn outdated_voter(core: &Core, updated: &BTreeSet<DeviceId>) -> Result<Optio
     let outdated = status
         .members
         .iter()
-        .find(|one| one.role == Role::Voter && !is_updated(one.id));
-    Ok(outdated.map(|one| one.name.clone()))
+        .find(|member| member.role == Role::Voter && !is_updated(member.id));
+    Ok(outdated.map(|member| member.name.clone()))
 }
 
-/// The bytes of a bundle of this device's pending log.
+/// Reads the batches that `plan` names from this device's pending log, and encodes them as a bundle.
 pub async fn encode(node: &Node, plan: BundlePlan) -> Result<Bytes> {
     let read = tokio::task::spawn_blocking(move || plan.read().map(|bundle| bundle.encode())).await;
     read.map_err(|_| LibraryError::Closing)?

@@ -1,5 +1,11 @@
-//! What the library derives from the ledger: the catalogue, the search index and the household's settings. They follow
-//! the ledger a little later, so a caller can wait for a change to appear.
+//! The data that a library derives from the ledger: the catalogue, the search index and the household's settings.
+//!
+//! The catalogue follows the ledger, and the index follows the catalogue, each with a short delay. So a search that
+//! runs right after a photo was tagged may miss the tag. A caller that needs to see its own change waits with
+//! [`Projection::wait_until_shown`] or [`Projection::wait_until_indexed`].
+//!
+//! [`updating`] makes the next revision of the catalogue, `followers` has the workers that call it, [`rebuilding`]
+//! catches up while the library opens, and [`checkpoint`] verifies a catalogue that came from another device.
 
 pub mod checkpoint;
 pub(crate) mod followers;
@@ -30,7 +36,8 @@ pub struct Projection {
     pub catalog: Catalog,
     /// The search index.
     pub index: Index,
-    /// How far the shown checkpoint is verified. `None` if there is none, or if that is done.
+    /// If the catalogue is a checkpoint from elsewhere: how far it is verified. `None` once the catalogue can be
+    /// trusted.
     pub verification: watch::Sender<Option<CheckpointVerification>>,
     /// The revision that readers get.
     pub(crate) view: RwLock<View>,
@@ -41,7 +48,8 @@ pub struct Projection {
     pub(crate) opened_at: OnceLock<Revision>,
     /// Held while the next revision is made.
     pub(crate) updating: Mutex<()>,
-    /// Held while the index follows a view, so that it gets none of the former history after it was cleared.
+    /// Held while the index follows a view, and while the index is cleared for another branch. Otherwise photos of the
+    /// former branch could be indexed after the clearing.
     pub(crate) indexing: Mutex<()>,
     pub(crate) lacks_pending: AtomicBool,
     /// Whether the index was cleared for another history, and has not reached the chain's tip yet.
@@ -57,7 +65,7 @@ impl Projection {
         self.view.read().clone()
     }
 
-    /// Whether there may be pending edits that cannot be shown yet.
+    /// Whether the view may lack some pending edits, as while the ledger is repaired or the catalogue is rebuilt.
     pub fn lacks_pending(&self) -> bool {
         self.lacks_pending.load(Ordering::Acquire)
     }
@@ -75,15 +83,16 @@ impl Projection {
     /// Loads the household's settings from the catalogue.
     pub fn follow_settings(&self, backup: &dyn KnownBackup) -> Result<()> {
         let view = self.view();
-        // A backup that was set up here is used at once. It is needed most when there is no majority.
+        // Settings count once they are decided. Only a backup that was set up on this device is used while it is still
+        // pending, because it is needed most when there is no majority.
         let mut settings = view.snapshot().settings()?;
         let pending = view.settings()?;
         (settings.backup, settings.backup_encrypted) = match backup.restored_from() {
             Some((address, is_encrypted)) => (Some(address), is_encrypted),
             None => (pending.backup, pending.backup_encrypted),
         };
-        let agreed = &self.settings;
-        agreed.send_if_modified(|before| std::mem::replace(before, settings.clone()) != settings);
+        let sender = &self.settings;
+        sender.send_if_modified(|before| std::mem::replace(before, settings.clone()) != settings);
         Ok(())
     }
 
@@ -96,23 +105,23 @@ impl Projection {
     pub(crate) fn notify_shown(&self) -> u64 {
         let now = Followed::at(&self.view());
         let height = now.height.unwrap_or(0);
-        // Another task that looked later may have notified them first. Without news nobody is notified, or a worker
-        // that brings the view up to date would keep waking itself.
-        self.catalog_progress.send_if_modified(|told| {
-            let later = told.revision <= now.revision && *told != now;
-            if later {
-                *told = now;
+        // Another task may have published a later revision already. Nobody is notified without a change, or a worker
+        // that updates the view would keep waking itself.
+        self.catalog_progress.send_if_modified(|published| {
+            let is_newer = published.revision <= now.revision && *published != now;
+            if is_newer {
+                *published = now;
             }
-            later
+            is_newer
         });
         height
     }
 
-    /// Notifies waiting tasks why the catalogue is not updated.
+    /// Makes the waiting tasks fail with `error`, which is why the catalogue cannot be updated.
     pub(crate) fn notify_blocked(&self, error: &LibraryError) {
         let root = &self.root;
         self.catalog_progress
-            .send_modify(|now| *now = now.held_up(error, root));
+            .send_modify(|now| *now = now.blocked_by(error, root));
     }
 
     /// Whether a full disk prevents updates of the catalogue or the index.
@@ -124,8 +133,8 @@ impl Projection {
     /// Waits until the catalogue shows `height`.
     pub async fn wait_until_shown(&self, height: u64) -> Result<()> {
         let shown = self.catalog_progress.subscribe();
-        let there = move |now: &Followed| now.height >= Some(height);
-        self.wait_for(shown, there, "catalogue").await
+        let is_reached = move |now: &Followed| now.height >= Some(height);
+        self.wait_for(shown, is_reached, "catalogue").await
     }
 
     /// Waits until searches include everything that is shown now.
@@ -146,21 +155,22 @@ impl Projection {
     /// Waits until searches include a revision.
     pub async fn wait_until_indexed_from(&self, revision: Revision) -> Result<()> {
         let indexed = self.index_progress.clone();
-        let there = move |now: &Followed| now.height.is_some() && now.revision >= revision;
-        self.wait_for(indexed, there, "search index").await
+        let is_reached = move |now: &Followed| now.height.is_some() && now.revision >= revision;
+        self.wait_for(indexed, is_reached, "search index").await
     }
 
-    /// Followers stop when the library closes, so nobody may wait for them then.
+    /// Waits until the progress of a follower satisfies `is_reached`. Followers stop when the library closes, so the
+    /// wait fails then.
     async fn wait_for(
         &self,
         followed: watch::Receiver<Followed>,
-        there: impl Fn(&Followed) -> bool,
+        is_reached: impl Fn(&Followed) -> bool,
         what: &'static str,
     ) -> Result<()> {
         let closing = &self.closing;
         tokio::select! {
             biased;
-            waited = progress::wait_for(followed, there, what, &self.root) => waited,
+            waited = progress::wait_for(followed, is_reached, what, &self.root) => waited,
             () = closing.cancelled() => Err(LibraryError::Closing),
         }
     }

@@ -1,4 +1,8 @@
-//! Answers questions about photos, without the hidden ones if the caller may not see them.
+//! Answers questions about photos: searches, selections, labels and single photos.
+//!
+//! Each [`Core`] handle either includes hidden photos or treats them as unknown. Answers to a caller must come from
+//! [`Core::read`] or [`Core::view`], which respect that. `Core::projection` always has all photos, so an answer from
+//! there could show a hidden photo to a phone.
 
 pub mod cache_invalidation;
 pub mod change_feed;
@@ -16,7 +20,8 @@ use crate::Core;
 use crate::error::Result;
 
 impl Core {
-    /// The same library. Without hidden photos, [`Core::view`] and [`Core::read`] treat them as unknown.
+    /// A handle to the same library. If `shows_hidden` is false, [`Core::view`] and [`Core::read`] treat hidden photos
+    /// as unknown.
     #[must_use]
     pub fn showing_hidden(&self, shows_hidden: bool) -> Self {
         Self {
@@ -39,7 +44,7 @@ impl Core {
         }
     }
 
-    /// Reads from a single revision of what is shown, off the async threads.
+    /// Runs `read` on a blocking thread with the current view, so that all its reads see the same revision.
     pub async fn read<T: Send + 'static>(
         &self,
         read: impl FnOnce(&View) -> Result<T> + Send + 'static,

@@ -1,6 +1,13 @@
-//! Says what a new content at a known path is. `docs/reference/changed-files.md` has the table.
+//! Decides what it means that a known path has new content: damage, a version of the same photo, or another photo.
+//! `docs/reference/changed-files.md` has the table.
 //!
-//! Imports ask when a file has changed. Tidy up asks about the pairs of photos that were left as two.
+//! A wrong answer is costly in both directions. If a reused card's new `IMG_1.JPG` were taken for a version, it would
+//! replace an unrelated photo and inherit its albums. If a file that ransomware has encrypted were taken for a version,
+//! it would replace the good picture. So in doubt the answer is [`Relation::Unclear`], which keeps both as separate
+//! photos.
+//!
+//! Imports call [`relation`] when a file has changed, and Tidy up calls it for the pairs of photos that were left as
+//! two. The function reads no files itself.
 
 use kinfolio_catalog::{
     Contents, Kind, Metadata, Picture, PictureEdit, Precision, TakenSource, WallTime,
@@ -10,24 +17,26 @@ use kinfolio_stores::{Agreement, Alignment};
 
 use crate::stores::in_place::Trace;
 
-/// Shots that are closer than this can be a series from a tripod, whose pictures agree like those of an edit.
+/// Two files whose capture times differ by less than this count as different shots. They can be a series from a tripod,
+/// whose pictures agree as well as those of an edit.
 const SERIES_MS: u64 = 10 * 60_000;
 
 /// Encrypting a file adds at most this many bytes.
 pub const ENCRYPTION_BYTES_MAX: u64 = 4096;
 
-/// One content of a path.
+/// The earlier or the new content of a path.
 #[derive(Clone, Copy)]
 pub struct Content<'a> {
-    /// Its length in bytes.
+    /// The file's length in bytes.
     pub size: u64,
-    /// What was read from it.
+    /// The metadata that was read from the file.
     pub metadata: &'a Metadata,
-    /// `None` for a file that an older version has added, and that is gone.
+    /// The hash of the picture data, and the values in the file itself. `None` for a file that an older version has
+    /// added, and that is gone.
     pub contents: Option<&'a Contents>,
 }
 
-/// What a new content is to the earlier one.
+/// How the new content of a path relates to the earlier content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Relation {
     /// It is the earlier file with damage.
@@ -49,14 +58,17 @@ enum Shots {
     Same,
     /// They have the same capture time, but it is a whole minute, which many files may have.
     SameTime,
-    /// One has no capture time.
+    /// At least one of the files has no capture time.
     Unknown,
     /// Only their capture times differ, so somebody may have corrected that.
     OtherTime,
+    /// The cameras or the exposures differ, or the capture times are as close as those of a series.
     Different,
 }
 
-/// Decides what a new content is. `align` compares the pictures, which takes up to a tenth of a second.
+/// Decides how the content `now` relates to the content `was`. `trace` says what the system has recorded about the
+/// write. `align` compares the two pictures, which takes up to a tenth of a second, so it is called only if the
+/// metadata does not decide.
 pub fn relation(
     was: Content<'_>,
     now: Content<'_>,
@@ -64,6 +76,7 @@ pub fn relation(
     align: impl FnOnce() -> Option<Alignment>,
 ) -> Relation {
     let shots = shots(was, now);
+    // Only photos and videos have versions.
     if was.metadata.kind == Kind::File {
         return Relation::Other;
     }
@@ -72,6 +85,7 @@ pub fn relation(
     }
     let has_same_time =
         matches!(shots, Shots::Same | Shots::SameTime) || was.time().or(now.time()).is_none();
+    // Pictures of one colour, such as black frames, can be equal by chance.
     if was.metadata.is_blank() && !has_same_time {
         return Relation::Other;
     }
@@ -86,12 +100,12 @@ pub fn relation(
     if was.metadata.has_picture() && !now.metadata.has_picture() {
         return Relation::Unclear;
     }
-    // Its first frame may be all that is left of it.
+    // The first frame may be all that is left of the file.
     if has_lost_its_end(was, now) {
         return Relation::Unclear;
     }
     if is_video {
-        // Its preview is only one frame.
+        // A video's preview is only one frame, which is too little to compare. So the capture time decides.
         return match shots {
             Shots::Same => Relation::Edited(PictureEdit::default()),
             // A camera without a clock gives all its videos one time, and a card that is used again one name.
@@ -100,10 +114,12 @@ pub fn relation(
             _ => Relation::Other,
         };
     }
-    by_pictures(was, now, shots, align())
+    relation_of_pictures(was, now, shots, align())
 }
 
-fn by_pictures(
+/// Decides about two still pictures by the evidence of their metadata and by `found`, the comparison of the pictures.
+/// `found` is `None` if they could not be compared.
+fn relation_of_pictures(
     was: Content<'_>,
     now: Content<'_>,
     shots: Shots,
@@ -114,14 +130,15 @@ fn by_pictures(
         framing: edit.map(|found| found.framing),
         has_same_tones: edit.is_some_and(|found| found.has_same_tones),
     });
-    let shape = |one: Content<'_>| {
+    let shape = |content: Content<'_>| {
         (
-            one.metadata.width,
-            one.metadata.height,
-            one.metadata.orientation.max(1),
+            content.metadata.width,
+            content.metadata.height,
+            content.metadata.orientation.max(1),
         )
     };
-    // A camera keeps its size and orientation within a second. A small crop is not found in its picture.
+    // The shots of a burst all have the same size and orientation, so another shape means an edit. That catches a small
+    // crop, which the comparison does not find in the earlier picture.
     let is_reshaped = shape(was) != shape(now) && !was.metadata.camera_model.is_empty();
     let is_cropped_or_turned =
         edit.is_some_and(|found| !found.framing.is_whole() || found.framing.turns() != 0);
@@ -134,6 +151,7 @@ fn by_pictures(
         (Shots::Same, _)
         | (Shots::SameTime, Some(Agreement::Same | Agreement::Similar))
         | (Shots::Unknown, Some(Agreement::Same)) => edited,
+        // A crop or a turn shows that the picture was edited, so the other time is a corrected one.
         (Shots::OtherTime, Some(Agreement::Same)) if is_cropped_or_turned => edited,
         (Shots::OtherTime, Some(Agreement::Same))
         | (Shots::SameTime, _)
@@ -142,7 +160,9 @@ fn by_pictures(
     }
 }
 
+/// Whether the new content is the earlier file with damage.
 fn is_damaged(was: Content<'_>, now: Content<'_>, trace: Trace, shots: Shots) -> bool {
+    // Content that has changed without a write, or that is no longer a photo or video, cannot be an edit.
     if trace == Trace::None || now.metadata.kind == Kind::File {
         return true;
     }
@@ -150,7 +170,8 @@ fn is_damaged(was: Content<'_>, now: Content<'_>, trace: Trace, shots: Shots) ->
     if is_like_rot && trace == Trace::SameTime && shots != Shots::Different {
         return true;
     }
-    // A card's new photo can be damaged too, and what is left of it is worth keeping.
+    // A new shot on a reused card can be damaged too, and what is left of it is worth importing. And if the earlier
+    // file was damaged already, the damage is no news.
     if matches!(shots, Shots::Different | Shots::OtherTime)
         || was.metadata.warnings.iter().any(is_damage)
     {
@@ -187,7 +208,8 @@ fn has_wrong_bytes(was: Content<'_>, now: Content<'_>) -> bool {
         && (was.metadata.width, was.metadata.height) == (now.metadata.width, now.metadata.height)
 }
 
-/// Whether a file of a format without a hash of its picture data has the same preview, but is much shorter.
+/// Whether a file seems to be cut off: it has the same preview, but is more than a tenth shorter. This is only for
+/// formats without a hash of their picture data.
 fn has_lost_its_end(was: Content<'_>, now: Content<'_>) -> bool {
     was.picture().is_none()
         && now.picture().is_none()
@@ -195,19 +217,21 @@ fn has_lost_its_end(was: Content<'_>, now: Content<'_>) -> bool {
         && was.metadata.looks_exactly_like(now.metadata)
 }
 
+/// Compares the capture times, cameras and exposures of two files.
 fn shots(was: Content<'_>, now: Content<'_>) -> Shots {
     fn differ<T: PartialEq>(one: Option<T>, other: Option<T>) -> bool {
         one.zip(other).is_some_and(|(one, other)| one != other)
     }
-    let Some((one, other)) = was.time().zip(now.time()) else {
+    let Some((time_was, time_now)) = was.time().zip(now.time()) else {
         return Shots::Unknown;
     };
-    let model = |one: Content<'_>| {
-        Some(one.metadata.camera_model.trim().to_lowercase()).filter(|name| !name.is_empty())
+    let model = |content: Content<'_>| {
+        Some(content.metadata.camera_model.trim().to_lowercase()).filter(|name| !name.is_empty())
     };
     // Programs round the other values of an exposure when they write them again.
-    let milliseconds =
-        |one: Content<'_>| Some((one.metadata.exposure.exposure_time_s? * 1000.0).round() as i64);
+    let milliseconds = |content: Content<'_>| {
+        Some((content.metadata.exposure.exposure_time_s? * 1000.0).round() as i64)
+    };
     if differ(model(was), model(now))
         || differ(was.metadata.exposure.iso, now.metadata.exposure.iso)
         || differ(milliseconds(was), milliseconds(now))
@@ -220,14 +244,14 @@ fn shots(was: Content<'_>, now: Content<'_>) -> Shots {
         .is_some_and(|(was, now)| was.values.has_time_of(&now.values));
     // Some programs drop the fraction of the second.
     let whole_second = |at: WallTime| at.wall_ms - at.wall_ms.rem_euclid(1000);
-    if is_same_instant || [one.wall_ms, whole_second(one)].contains(&other.wall_ms) {
+    if is_same_instant || [time_was.wall_ms, whole_second(time_was)].contains(&time_now.wall_ms) {
         // People give their scans round times, and a clock without a battery stays at one.
-        if one.precision < Precision::Day && one.wall_ms.rem_euclid(60_000) != 0 {
+        if time_was.precision < Precision::Day && time_was.wall_ms.rem_euclid(60_000) != 0 {
             Shots::Same
         } else {
             Shots::SameTime
         }
-    } else if one.wall_ms.abs_diff(other.wall_ms) < SERIES_MS {
+    } else if time_was.wall_ms.abs_diff(time_now.wall_ms) < SERIES_MS {
         Shots::Different
     } else {
         Shots::OtherTime
@@ -244,7 +268,7 @@ impl<'a> Content<'a> {
         }
     }
 
-    /// Whether both have the same picture data. `None` if that is unknown for one of them.
+    /// Whether both contents have the same picture data. `None` if that is unknown for either.
     pub fn has_picture_data_of(self, other: Content<'_>) -> Option<bool> {
         Some(self.picture()?.hash == other.picture()?.hash)
     }

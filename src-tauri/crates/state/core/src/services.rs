@@ -1,5 +1,8 @@
-//! What features offer each other. One feature implements each trait, and the crate `library` hands it to those that
-//! need it, so no feature depends on another one.
+//! The traits through which features use each other. One feature implements each trait, and the crate `library` hands
+//! the implementation to the features that need it. So no feature depends on another feature's crate.
+//!
+//! For example, `replication` reads originals from the backup through [`BackupCopies`], which the feature `backup`
+//! implements.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -19,9 +22,11 @@ use crate::error::Result;
 /// The bytes of a file, piece by piece.
 pub type ByteStream = BoxStream<'static, io::Result<Bytes>>;
 
-/// Where the backup is, as far as that is known without a request to it.
+/// What this device knows about the backup without sending a request to it. The default methods describe a library
+/// without a backup.
 pub trait KnownBackup: Send + Sync {
-    /// Its name in the ledger: its address, and if disks alternate there, also the id of the last one seen.
+    /// The backup's name in the ledger: its address, and if disks are rotated there, also the id of the disk that was
+    /// seen last.
     fn name(&self) -> Option<String> {
         None
     }
@@ -31,12 +36,12 @@ pub trait KnownBackup: Send + Sync {
         None
     }
 
-    /// The address that it has on this device. A disk can have another drive letter than its name says.
+    /// The backup's address on this device. A disk can have another drive letter than its name says.
     fn address(&self) -> Option<String> {
         None
     }
 
-    /// Its folder, unless it is in a cloud.
+    /// The backup's folder, unless it is in a cloud.
     fn folder(&self) -> Option<PathBuf> {
         None
     }
@@ -46,7 +51,7 @@ pub trait KnownBackup: Send + Sync {
         None
     }
 
-    /// The name of the backup that is there now.
+    /// The name of the backup that is connected now.
     fn connected_name(&self) -> Option<String> {
         None
     }
@@ -87,17 +92,18 @@ pub trait KnownBackup: Send + Sync {
         None
     }
 
-    /// The household's name for that backup.
+    /// The household's name for the backup that this device was restored from.
     fn origin_name(&self) -> Option<&str> {
         None
     }
 
-    /// The address and encryption of that backup, while the household's settings lack them.
+    /// The address of the backup that this device was restored from and whether it is encrypted, as long as the
+    /// household's settings lack these.
     fn restored_from(&self) -> Option<(String, bool)> {
         None
     }
 
-    /// Changes when another disk is in place, or when something on the current one must be checked.
+    /// Changes when another disk is connected, or when something on the current disk must be checked.
     fn disk_changes(&self) -> watch::Receiver<u64> {
         watch::channel(0).1
     }
@@ -111,11 +117,12 @@ pub trait KnownBackup: Send + Sync {
 /// What a device is restored for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RestoreMode {
-    /// It only shows the backup: it never writes there, and refuses changes.
+    /// The device only shows the backup. It never writes there, and refuses changes.
     LookOnly,
-    /// It continues the household, and downloads all originals.
+    /// The device continues the household, and downloads all originals.
     CopyAll,
-    /// The same, but it first asks where the folders in place are now, and downloads none of their originals meanwhile.
+    /// The device continues the household, but first asks where the folders in place are now, and downloads none of
+    /// their originals meanwhile.
     AskForFolders,
 }
 
@@ -130,7 +137,7 @@ impl RestoreMode {
     }
 }
 
-/// The place of a library that is opened without the backup feature.
+/// The [`KnownBackup`] of a library that is opened without the backup feature.
 pub(crate) struct NoBackup;
 
 impl KnownBackup for NoBackup {}
@@ -152,7 +159,8 @@ pub trait BackupCopies: Send + Sync {
     /// The verified bytes of an original from `offset` on. `None` if the backup lacks it, or if none is set.
     async fn fetch(&self, id: FileHash, size: u64, offset: u64) -> Result<Option<ByteStream>>;
 
-    /// The same from the backup that this device was restored from. The household may use another one.
+    /// As [`BackupCopies::fetch`], but from the backup that this device was restored from. The household may use
+    /// another backup by now.
     async fn fetch_from_origin(
         &self,
         id: FileHash,
@@ -172,16 +180,16 @@ pub trait BackupCopies: Send + Sync {
     /// Whether the backup answers and has no good copy.
     async fn lacks(&self, id: FileHash, size: u64) -> Result<bool>;
 
-    /// Notes the originals that are missing there, while the ledger does not record this yet.
+    /// Notes the originals that are missing in the backup, as long as the ledger does not record that.
     fn found_missing(&self, lost: &BTreeSet<FileHash>);
 
     /// Notes that originals have arrived on this device without a new photo. The backup may need them.
     fn note_arrived(&self, count: u64);
 
-    /// An original is missing there. Has the backup checked for further ones.
+    /// Requests a check of the backup for further missing originals, after one was found missing.
     fn request_check(&self);
 
-    /// Has each disk of the backup checked when it is next connected.
+    /// Requests a scrub of each disk of the backup, for when that disk is next connected.
     ///
     /// # Errors
     /// The catalogue cannot be read.
@@ -203,7 +211,7 @@ pub trait PhotoFiles: Send + Sync {
     /// A preview as an upright JPEG. If nobody has one, the original is downloaded for it.
     async fn preview(&self, id: FileHash, size: PreviewSize) -> Result<Bytes>;
 
-    /// The same, but no original is downloaded.
+    /// As [`PhotoFiles::preview`], but never downloads an original.
     async fn available_preview(&self, id: FileHash, size: PreviewSize) -> Result<Bytes>;
 }
 
@@ -243,14 +251,15 @@ pub trait Findings: Send + Sync {
     /// The findings cannot be read.
     fn looks(&self) -> Result<BTreeMap<FileHash, Look>>;
 
-    /// For each of these photos: whether it has a face, and what it looks like if it is hardly a photo. It blocks.
+    /// For each of these photos: whether it has a face, and whether it looks like a document or a screenshot. It
+    /// blocks.
     ///
     /// # Errors
     /// The findings cannot be read.
     fn subjects(&self, photos: &[FileHash]) -> Result<Vec<(bool, Option<Look>)>>;
 }
 
-/// What a picture looks like that is hardly a photo.
+/// The kinds of picture that people do not regard as photos.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Look {
     /// A printed page or a receipt.

@@ -1,4 +1,5 @@
-//! The files of photos on this device. What other devices and the backup hold is in [`crate::copies`].
+//! [`Stores`] gathers the files of photos on this device: originals, files in place, previews and converted videos.
+//! What other devices and the backup hold is in [`crate::copies`].
 
 pub mod claims;
 pub mod in_place;
@@ -7,19 +8,19 @@ use std::sync::Arc;
 
 use kinfolio_stores::{ConvertedVideos, OriginalStore, PreviewStore};
 
-use claims::AddsInProgress;
+use claims::Claims;
 use in_place::InPlace;
 
 /// The files of photos on this device.
 pub struct Stores {
     /// The originals, including those in place.
     pub originals: OriginalStore,
-    /// Where the originals are that it reads from a person's own folders.
+    /// The list of the originals that are read from a person's own folders.
     pub in_place: Arc<InPlace>,
     /// The previews.
     pub previews: PreviewStore,
     /// The videos that were converted for browsers.
     pub converted_videos: ConvertedVideos,
     /// The originals that some task is working on.
-    pub claims: AddsInProgress,
+    pub claims: Claims,
 }

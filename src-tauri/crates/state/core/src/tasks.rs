@@ -1,4 +1,8 @@
-//! The work that runs in an open library. Closing stops it and waits for it.
+//! Tracks all tasks and blocking work of an open library, so that closing the library can stop them and wait for them.
+//!
+//! A task that outlived the library would keep its folder locked, so features start their work through [`Tasks`].
+//! [`worker`] has the loop for background work, [`jobs`] lists the work that people have started, and [`power`]
+//! decides what may run on the battery.
 
 pub mod jobs;
 pub mod log_limit;
@@ -20,14 +24,14 @@ use tokio_util::task::{AbortOnDropHandle, TaskTracker};
 
 use crate::error::{LibraryError, Result};
 
-/// How long background work waits until the first photos are loaded.
-const FIRST_SIGHT: Duration = Duration::from_secs(1);
+/// How long background work that reads all photos waits at the start, so that the first photos appear quickly.
+const STARTUP_DELAY: Duration = Duration::from_secs(1);
 
 /// How long closing waits for work that cannot be stopped, such as hashing a large file.
-const WORK_TIME: Duration = Duration::from_secs(10);
+const BLOCKING_WORK_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// How long it waits for tasks. An import that reads from a share whose server is off may never end.
-const TASKS_TIME: Duration = Duration::from_secs(30);
+/// How long closing waits for tasks. An import that reads from a share whose server is off may never end.
+const TASKS_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// The tasks and the blocking work of an open library.
 pub struct Tasks {
@@ -72,7 +76,8 @@ impl Tasks {
             .spawn_blocking(Box::new(work) as Box<dyn FnOnce() + Send>);
     }
 
-    /// Runs work that goes through many originals at a low priority, with all tasks and blocking work that it starts.
+    /// Runs work that goes through many originals at a low priority. All tasks and blocking work that it starts inherit
+    /// that priority. Dropping the handle aborts the work.
     pub fn spawn_bulk<T: Send + 'static>(
         &self,
         work: impl Future<Output = T> + Send + 'static,
@@ -83,7 +88,8 @@ impl Tasks {
         )
     }
 
-    /// Runs blocking work off the async threads.
+    /// Runs blocking work off the async threads, and returns its result. The work runs to its end even if the caller is
+    /// cancelled. A panic in it continues in the caller.
     pub async fn blocking<T: Send + 'static>(
         &self,
         work: impl FnOnce() -> Result<T> + Send + 'static,
@@ -122,7 +128,7 @@ impl Tasks {
     /// Waits until the first photos had time to load. Background work that reads all photos starts
     /// after that, or when somebody asks for the library's status.
     pub async fn after_first_photos(&self) {
-        let _ = timeout(FIRST_SIGHT, self.first_photos.cancelled()).await;
+        let _ = timeout(STARTUP_DELAY, self.first_photos.cancelled()).await;
         self.start_background_work();
     }
 
@@ -131,7 +137,7 @@ impl Tasks {
         self.first_photos.cancel();
     }
 
-    /// How often each kind of worker has done all that it could do at the time.
+    /// How often each kind of worker has finished a round with nothing left to do at once, by the worker's name.
     pub fn worker_pauses(&self) -> BTreeMap<&'static str, u64> {
         self.worker_pauses.lock().clone()
     }
@@ -143,7 +149,7 @@ impl Tasks {
     /// Waits for all tasks, but not for ever. They end once [`Tasks::closing`] is cancelled.
     pub(crate) async fn wait(&self) {
         self.running.close();
-        if timeout(TASKS_TIME, self.running.wait()).await.is_err() {
+        if timeout(TASKS_TIMEOUT, self.running.wait()).await.is_err() {
             tracing::warn!("the library is closing while a task still waits for a disk");
         }
     }
@@ -151,7 +157,10 @@ impl Tasks {
     /// Waits for blocking work, but not for ever.
     pub(crate) async fn wait_for_blocking_work(&self) {
         self.blocking.close();
-        if timeout(WORK_TIME, self.blocking.wait()).await.is_err() {
+        if timeout(BLOCKING_WORK_TIMEOUT, self.blocking.wait())
+            .await
+            .is_err()
+        {
             tracing::warn!("the library was closed while files were still being read or written");
         }
     }

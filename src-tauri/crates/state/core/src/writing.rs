@@ -1,4 +1,9 @@
-//! Writes edits to the ledger, and checks what has to hold before that.
+//! Writes edits to the ledger.
+//!
+//! [`submit`] is the way in for every edit of this device. The other modules handle special cases around it: kinds of
+//! edit that older devices would not understand ([`feature_level`]), changes that the gate has held ([`held`]), purges
+//! that conflict with other work ([`purge_conflict`]), [`reports`] of stolen devices, the progress of
+//! [`large_changes`], and a [`wrong_clock`].
 
 pub mod feature_level;
 pub mod held;
@@ -24,8 +29,9 @@ pub struct Writing {
 }
 
 impl Writing {
-    /// The lock for an action whose edits depend on what is shown, such as an undo, a shift or a rotation, and for a
-    /// change in parts. Other edits do not wait for it.
+    /// Takes the lock for an action whose edits depend on the current state, such as an undo, a shift of dates or a
+    /// rotation, and for a change that is written in parts. Two such actions at once would both start from the same
+    /// state. Other edits do not wait for this lock.
     pub async fn exclusive(&self) -> MutexGuard<'_, ()> {
         self.exclusive.lock().await
     }

@@ -1,6 +1,9 @@
-//! Counts how many originals each device and the backup hold, and measures the free disk space
-//! here. This runs in the background, so that requests for the household's status do not wait for
-//! it.
+//! Two workers that prepare the numbers of the household's status: `Counting` counts how many originals each device and
+//! backup holds, and `Measuring` measures the free space on the library's disk.
+//!
+//! A count reads the record of every original, which is too slow for a request in a large library. So requests read the
+//! last [`CopyCounts`] from `Copies::counts`. An old count must not call new photos safe, for example right after a
+//! card was imported. [`refresh`] prevents that.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -23,69 +26,74 @@ use crate::tasks::worker::{Errors, Next, Trigger, Worker};
 /// Time between measurements of the free disk space.
 const MEASURE_EVERY: Duration = Duration::from_secs(10);
 
-/// With less free space than this, in bytes, nothing works: the ledger, the catalogue and the index
-/// need it for the smallest step.
-const ROOM_MIN: u64 = 1 << 20;
+/// With fewer free bytes than this, the disk counts as full. The ledger, the catalogue and the index need that much for
+/// their smallest write.
+const FREE_BYTES_MIN: u64 = 1 << 20;
 
 /// Minimum pause between two counts.
-const REST_MIN: Duration = Duration::from_secs(1);
+const PAUSE_MIN: Duration = Duration::from_secs(1);
 
 /// The pause after a count is this many times as long as the count took. So while photos arrive,
 /// counting uses at most a twentieth of one core.
-const REST_PER_COUNT: u32 = 20;
+const PAUSE_FACTOR: u32 = 20;
 
-/// Time between looks at whether a disk or device has not been seen for too long by now.
+/// The longest time between two rounds of `Counting`. A disk or device becomes overdue by the passing of time alone,
+/// which triggers no round.
 const OVERDUE_EVERY: Duration = Duration::from_secs(600);
 
 /// How long a request waits for the first count.
 const FIRST_WAIT_MAX: Duration = Duration::from_millis(300);
 
-/// A request waits for a new count if the last one took less than this.
-const QUICK: Duration = Duration::from_millis(50);
+/// [`refresh`] counts again only if the last count took less than this.
+const QUICK_COUNT_MAX: Duration = Duration::from_millis(50);
 
-/// The records of this many originals are read to tell since when they wait for a copy. The originals come in the order
-/// of their hashes, so these are a random sample.
+/// How many waiting originals are read to estimate since when photos have waited for a second copy. Originals are
+/// visited in the order of their hashes, so the first ones are a random sample.
 const WAITING_SAMPLE: usize = 50;
 
-/// How many originals each place is known to hold.
+/// The result of one count: how many originals each device and backup is known to hold.
 #[derive(Clone, Debug, Default)]
 pub struct CopyCounts {
-    /// On each device.
+    /// The counts for each device.
     devices: BTreeMap<DeviceId, Held>,
-    /// In the backup with this address.
+    /// The name of the current backup, and its counts.
     backup: Option<(String, BackupCounts)>,
-    /// On each of the disks that alternate at the backup's address, by name.
+    /// The counts for each of the disks that are rotated at the backup's address, by the disk's name in the ledger.
     pub disks: BTreeMap<String, OnDisk>,
-    /// The places whose copies no longer count, because they were not seen for too long.
+    /// The devices and backups whose copies no longer count, because they were not seen for too long.
     pub overdue: Vec<Overdue>,
-    /// When the oldest of the photos that are at risk was added, in Unix milliseconds.
+    /// When the oldest photo that depends on a single copy was added, in Unix milliseconds. This is estimated from a
+    /// sample.
     pub unsafe_since_ms: Option<i64>,
-    /// The same for the photos that the backup lacks.
+    /// When the oldest photo that the backup lacks was added, estimated in the same way.
     pub not_backed_up_since_ms: Option<i64>,
-    /// The newest verification of a copy in each place.
+    /// The time of the newest verification of a copy on each device and in each backup.
     pub(crate) verified: Sightings,
-    /// Neither on a device nor in the backup.
+    /// The number of originals that have neither a copy nor a file in place.
     lost: u64,
-    /// Those, and the ones that are only in place.
+    /// The number of originals that are lost, or exist only as files in place.
     without_copy: u64,
     pub(crate) safety: SafetyCounts,
-    /// The files that `safety` is about. A photo can have several.
+    /// The number of files outside the trash. `safety` counts whole photos instead, and a photo can have several files.
     files: u64,
-    /// What was counted, and how long that took.
-    of: Subject,
+    /// The state of the library that was counted.
+    inputs: CountInputs,
+    /// How long the count took.
     took: Duration,
 }
 
-/// Everything that a count depends on.
+/// Everything that a count depends on. While these inputs stay the same, the originals are not counted again.
 #[derive(Clone, Debug, Default, PartialEq)]
-struct Subject {
+struct CountInputs {
     revision: Revision,
-    /// The backup's name, and whether it is on this device's disk.
+    /// The backup's name in the ledger.
     backup: Option<String>,
+    /// Whether the backup's folder is on this device's disk.
     is_on_own_disk: Option<bool>,
     leaves_out_history: bool,
     archive_revision: u64,
-    /// On a restored device, the number of downloads.
+    /// On a restored device, the number of downloaded originals. Such a device does not record its copies in the
+    /// catalogue yet, so `revision` does not change with a download.
     downloaded: u64,
     recent: Recent,
     /// The revision of the folders in place.
@@ -95,18 +103,18 @@ struct Subject {
 /// The originals on one backup disk.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct OnDisk {
-    /// All of them.
+    /// The number of originals on the disk.
     pub originals: u64,
-    /// Those that are neither on a device nor on another disk.
+    /// The number of originals that are neither on a device nor on another disk.
     pub sole: u64,
-    /// The one that was verified last, after the time of that in Unix milliseconds.
+    /// The time of the latest verification in Unix milliseconds, and the original that was verified then.
     pub last_verified: Option<(i64, FileHash)>,
 }
 
-/// A place that was not seen for too long.
+/// A device or backup that was not seen for too long, so that its copies make no photo safe.
 #[derive(Clone, Debug)]
 pub struct Overdue {
-    /// The place, and when it was last seen.
+    /// The device or backup, and when it was last seen.
     pub absent: Absent,
     /// The number of its originals outside the trash that are not safe without it.
     pub unsafe_originals: u64,
@@ -115,35 +123,37 @@ pub struct Overdue {
 /// Number of originals on one device.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Held {
-    /// All of them.
+    /// The number of originals of which the device has a copy.
     pub originals: u64,
-    /// Those that are neither on another device nor in the backup, including files in place.
+    /// The number of originals that are neither on another device nor in the backup. The device's files in place are
+    /// included.
     pub sole: u64,
-    /// Those with exactly one other copy.
+    /// The number of the device's copies for which exactly one other copy exists.
     pub paired: u64,
 }
 
 /// How many of the originals a backup is known to hold, and how many not.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct BackupCounts {
-    /// Those recorded as stored there.
+    /// The number of originals that the ledger records as stored in this backup.
     pub stored: u64,
-    /// Those not recorded as stored there, wherever they are.
+    /// The number of all other originals.
     pub waiting: u64,
 }
 
 impl CopyCounts {
-    /// Counts all originals by their records.
-    fn of(view: &View, places: &CopyHolders, empty: &Self, here: DeviceId) -> Result<Self> {
+    /// Counts all originals by their records in the catalogue, without looking at any file. `empty` has the members and
+    /// the backup, each with zero counts.
+    fn of(view: &View, holders: &CopyHolders, empty: &Self, here: DeviceId) -> Result<Self> {
         let mut counts = empty.clone();
         let mut safety = SafetyCounter::default();
-        let folders = FoldersInPlace::of(places, view)?;
+        let folders = FoldersInPlace::of(holders, view)?;
         let (mut at_risk, mut not_backed_up) = (Vec::new(), Vec::new());
-        places.visit(view, |original, copies| {
-            let is_backed_up = folders.is_backed_up(places, &original.id, &copies);
+        holders.visit(view, |original, copies| {
+            let is_backed_up = folders.is_backed_up(holders, &original.id, &copies);
             safety.add(original, &copies, here, is_backed_up);
             counts.files += u64::from(!original.is_trashed);
-            for absent in places.overdue(&copies) {
+            for absent in holders.overdue(&copies) {
                 let is_unsafe = !original.is_trashed && copies.safety != Safety::Safe;
                 counts.add_overdue(absent, is_unsafe);
             }
@@ -164,9 +174,10 @@ impl CopyCounts {
         Ok(counts)
     }
 
+    /// Adds one original to the entry of an overdue device or backup.
     fn add_overdue(&mut self, absent: Absent, is_unsafe: bool) {
         let mut known = self.overdue.iter_mut();
-        match known.find(|one| one.absent.place == absent.place) {
+        match known.find(|overdue| overdue.absent.place == absent.place) {
             Some(known) => {
                 known.absent.seen_ms = known.absent.seen_ms.max(absent.seen_ms);
                 known.unsafe_originals += u64::from(is_unsafe);
@@ -178,6 +189,7 @@ impl CopyCounts {
         }
     }
 
+    /// Adds the copies of one original to all counters except `safety`.
     fn add(&mut self, id: FileHash, copies: Copies) {
         self.verified.add(
             copies.devices.iter().map(|(device, ms)| (device, ms)),
@@ -185,6 +197,7 @@ impl CopyCounts {
         );
         self.lost += u64::from(copies.safety == Safety::Lost);
         self.without_copy += u64::from(copies.count() == 0);
+        // A file in place is no copy, but a photo that has nothing else is lost with that device.
         for device in &copies.in_place {
             self.devices.entry(*device).or_default().sole += u64::from(copies.count() == 0);
         }
@@ -208,8 +221,8 @@ impl CopyCounts {
         }
     }
 
-    /// Takes the files that came after the count to have one copy. The library now has these numbers of files outside
-    /// and inside the trash.
+    /// Adjusts the counts for the files that were added after the count, which are assumed to have one copy and no
+    /// backup. `files` and `trashed` are the current numbers of files outside and inside the trash.
     fn add_newer(&mut self, files: u64, trashed: u64) {
         self.safety.one_copy += files.saturating_sub(self.files);
         self.files = self.files.max(files);
@@ -220,12 +233,12 @@ impl CopyCounts {
         }
     }
 
-    /// The number of originals on a device. `None` if it was not a member when they were counted.
+    /// The counts for a device. `None` if the device was not a member at the time of the count.
     pub fn on(&self, device: DeviceId) -> Option<Held> {
         self.devices.get(&device).copied()
     }
 
-    /// The number of originals that no place in the household is known to hold any more.
+    /// The number of originals that have neither a copy nor a file in place anywhere in the household.
     pub fn lost(&self) -> u64 {
         self.lost
     }
@@ -242,7 +255,8 @@ impl CopyCounts {
     }
 }
 
-/// A photo of which nobody knows when it came counts as very old, so that its warning is not put off for ever.
+/// When the oldest of these photos was added. A photo without a known time counts as very old, so that the warning
+/// about it is not postponed for ever.
 fn first_arrival(view: &View, ids: &[FileHash]) -> Result<Option<i64>> {
     let photos = view.photos(ids)?;
     Ok(photos
@@ -255,21 +269,23 @@ fn first_arrival(view: &View, ids: &[FileHash]) -> Result<Option<i64>> {
 pub async fn wait_for_first(core: &Core) {
     core.tasks().start_background_work();
     let mut counts = core.copies().counts.subscribe();
-    let mut coming = core.copies().downloads.subscribe();
-    let is_looked_for = settings::placement(core) == Placement::All
+    let mut downloads = core.copies().downloads.subscribe();
+    let downloads_all = settings::placement(core) == Placement::All
         && core.projection().verification.borrow().is_none();
-    let begun = async {
+    let both_known = async {
         let _ = counts.wait_for(Option::is_some).await;
-        if is_looked_for {
-            let _ = coming.wait_for(|coming| coming.missing.is_some()).await;
+        if downloads_all {
+            let _ = downloads
+                .wait_for(|downloads| downloads.missing.is_some())
+                .await;
         }
     };
     // After a timeout, the status says that the counts are not known yet.
-    let _ = tokio::time::timeout(FIRST_WAIT_MAX, begun).await;
+    let _ = tokio::time::timeout(FIRST_WAIT_MAX, both_known).await;
 }
 
-/// Makes sure that the counts do not reassure anyone about photos that came after them. A small library is counted
-/// again. In a large one, these photos have one copy until the next count.
+/// Makes sure that the counts do not call a photo safe that was added after them. A small library is counted again. In
+/// a large library, the new photos are assumed to have one copy until the next count.
 pub async fn refresh(core: &Core) -> Result<()> {
     let core = &core.showing_hidden(true);
     let took = core
@@ -278,7 +294,7 @@ pub async fn refresh(core: &Core) -> Result<()> {
         .borrow()
         .as_ref()
         .map(|counts| counts.took);
-    if took.is_some_and(|took| took < QUICK) {
+    if took.is_some_and(|took| took < QUICK_COUNT_MAX) {
         return count(core).await.map(drop);
     }
     let (files, trashed) = core
@@ -292,7 +308,7 @@ pub async fn refresh(core: &Core) -> Result<()> {
     Ok(())
 }
 
-/// Measures the free disk space.
+/// The worker that measures the free space on the library's disk and reports it to the node.
 pub(crate) struct Measuring;
 
 impl Worker for Measuring {
@@ -307,13 +323,13 @@ impl Worker for Measuring {
             fs4::available_space(&root).doing("measure", &root)
         });
         let free_bytes = measured.await??;
-        let full = free_bytes < ROOM_MIN || core.projection().is_out_of_room();
+        let full = free_bytes < FREE_BYTES_MIN || core.projection().is_out_of_room();
         core.node().set_disk_space(free_bytes, full).await;
         Ok(Next::After(MEASURE_EVERY))
     }
 }
 
-/// Counts the originals.
+/// The worker that counts the originals again whenever their copies may have changed.
 pub(crate) struct Counting;
 
 impl Worker for Counting {
@@ -330,9 +346,9 @@ impl Worker for Counting {
     async fn round(&mut self, core: &Core) -> Result<Next> {
         core.tasks().after_first_photos().await;
         if let Some(took) = count(core).await? {
-            sleep(REST_MIN.max(took * REST_PER_COUNT)).await;
+            sleep(PAUSE_MIN.max(took * PAUSE_FACTOR)).await;
         }
-        // The downloads of a restored device change nothing in the catalogue.
+        // Downloads to a restored device change nothing in the catalogue and so trigger no round. Poll for them.
         Ok(if core.node().is_restored() {
             Next::Within(MEASURE_EVERY)
         } else {
@@ -341,7 +357,8 @@ impl Worker for Counting {
     }
 }
 
-/// Counts the originals if anything has changed. Returns how long that took.
+/// Counts the originals, stores the result in `Copies::counts`, and returns how long that took. Returns `None` without
+/// counting if the last count is still current.
 ///
 /// # Errors
 /// The catalogue cannot be read.
@@ -358,34 +375,33 @@ pub async fn count(core: &Core) -> Result<Option<Duration>> {
         0
     };
     let revision = core.projection().view().revision();
-    let place = &*core.copies().known_backup;
-    let mut places = CopyHolders::of(core);
-    let of = Subject {
+    let known_backup = &*core.copies().known_backup;
+    let mut holders = CopyHolders::of(core);
+    let inputs = CountInputs {
         revision,
         backup: name.clone(),
-        is_on_own_disk: place.is_on_own_disk(&address),
+        is_on_own_disk: known_backup.is_on_own_disk(&address),
         leaves_out_history: name
             .as_ref()
-            .is_some_and(|name| place.leaves_out_history(name)),
-        archive_revision: place.archive_revision(),
+            .is_some_and(|name| known_backup.leaves_out_history(name)),
+        archive_revision: known_backup.archive_revision(),
         downloaded,
-        recent: places.recent(),
+        recent: holders.recent(),
         in_place: core.stores().in_place.revision(),
     };
-    if core
-        .copies()
-        .counts
+    let last_counts = &core.copies().counts;
+    let is_current = last_counts
         .borrow()
         .as_ref()
-        .is_some_and(|counts| counts.of == of)
-    {
+        .is_some_and(|counts| counts.inputs == inputs);
+    if is_current {
         return Ok(None);
     }
     let status = core.node().status();
     let counted = core.read(move |view| {
         let began = Instant::now();
         let empty = CopyCounts {
-            of,
+            inputs,
             devices: status
                 .members
                 .iter()
@@ -394,13 +410,15 @@ pub async fn count(core: &Core) -> Result<Option<Duration>> {
             backup: name.map(|name| (name, BackupCounts::default())),
             ..CopyCounts::default()
         };
-        let mut counts = CopyCounts::of(view, &places, &empty, status.device.id)?;
-        // The records may show that another device has seen a place which this one has not.
-        places.add_sightings(&counts.verified);
-        if !counts.overdue.is_empty() && places.recent() != empty.of.recent {
-            counts = CopyCounts::of(view, &places, &empty, status.device.id)?;
+        let mut counts = CopyCounts::of(view, &holders, &empty, status.device.id)?;
+        // The records may show that another device has recently verified a copy in a location that seemed overdue here.
+        // The location then counts again, so the count is repeated.
+        holders.add_sightings(&counts.verified);
+        if !counts.overdue.is_empty() && holders.recent() != empty.inputs.recent {
+            counts = CopyCounts::of(view, &holders, &empty, status.device.id)?;
         }
-        counts.of.recent = places.recent();
+        counts.inputs.recent = holders.recent();
+        // Only the disks at the current address are listed, and a cloud has no disks.
         counts
             .disks
             .retain(|name, _| address.starts_with("file:") && address_of(name) == address);
@@ -413,7 +431,7 @@ pub async fn count(core: &Core) -> Result<Option<Duration>> {
         // A count that began later may have ended first.
         if known
             .as_ref()
-            .is_none_or(|known| known.of.revision <= counts.of.revision)
+            .is_none_or(|known| known.inputs.revision <= counts.inputs.revision)
         {
             *known = Some(counts);
         }

@@ -1,5 +1,15 @@
-//! The one answer to "is this photo safe?". Everything that reassures someone or lets go of a copy asks
-//! [`CopyHolders::copies`] for one original, or [`CopyHolders::visit`] for all.
+//! Decides whether a photo is safe. All code that shows this to people, or that deletes a copy, asks here:
+//! [`CopyHolders::copies`] for one original, and [`CopyHolders::visit`] for all originals.
+//!
+//! An original is safe if it survives the loss of any one disk. That needs copies on two devices, or on one device and
+//! in a backup that is known to be on another disk. These do not count as a second copy:
+//!
+//! - a file in place, because its owner can delete it at any time;
+//! - a copy on a device or backup disk that was not seen for [`UNSEEN_DAYS_MAX`] days;
+//! - a copy that the cloud provider has archived, because a restore cannot read it.
+//!
+//! With two versions of this rule, *Check before deleting* could tell a person to format a camera's card while its
+//! photos and their backup are on the same disk of one PC.
 
 mod in_place;
 mod sightings;
@@ -25,16 +35,18 @@ pub use kinfolio_catalog::Safety;
 pub use sightings::{Absent, CopyLocation};
 pub(crate) use sightings::{Recent, Sightings};
 
-/// The places in which a copy counts at this moment.
+/// A snapshot of the devices and backups whose copies count, and of when each was last seen.
 pub struct CopyHolders {
     core: Core,
     here: DeviceId,
-    /// A restored device assumes that the other members are lost, and has not recorded its own copies yet.
+    /// Whether this device was restored and has not continued the household yet. It then assumes that the other members
+    /// are lost, and the ledger does not record its own copies.
     is_restored: bool,
+    /// The devices whose recorded copies count.
     devices: Vec<DeviceId>,
     /// The addresses of the backup, each with whether it is on this device's disk, if that is known.
     backups: Vec<(String, Option<bool>)>,
-    /// What the devices have recorded about the backup's folder.
+    /// What each device has recorded about the backup's folder, by the device's id.
     folders: BTreeMap<[u8; 16], BackupFolder>,
     members: Vec<MemberStatus>,
     seen: Sightings,
@@ -44,16 +56,17 @@ pub struct CopyHolders {
 /// The verified copies of an original, each with the time of its last check in Unix milliseconds.
 #[derive(Clone, Debug)]
 pub struct Copies {
-    /// By device.
+    /// The copies on devices.
     pub devices: Vec<(DeviceId, i64)>,
-    /// By the name of the backup or its disk.
+    /// The copies in backups, by the name of the backup or of its disk.
     pub backups: Vec<(String, i64)>,
-    /// The devices that read the original from a person's own folder. Such a file keeps it from being lost, but it can
-    /// vanish at any time, so it is no copy.
+    /// The devices that read the original from a person's own folder. Such a file keeps the original from being lost,
+    /// but it can vanish at any time, so it is no copy.
     pub in_place: Vec<DeviceId>,
-    /// Whether the backup's provider has archived its copy. That one is not lost, but it makes no photo safe.
+    /// Whether the backup's provider has archived its copy. An archived copy is not lost, but it makes no photo safe.
     pub is_archived: bool,
-    /// What they amount to. A copy that was not seen for [`UNSEEN_DAYS_MAX`] days makes no photo safe.
+    /// How well these copies protect the original. A copy that was not seen for [`UNSEEN_DAYS_MAX`] days makes no photo
+    /// safe.
     pub safety: Safety,
 }
 
@@ -65,21 +78,22 @@ pub struct SafetyCounts {
     pub safe: u64,
     /// See [`Safety::OneCopy`].
     pub one_copy: u64,
-    /// Those of `one_copy` that were left in place on some device.
+    /// The part of `one_copy` that was left in place on some device.
     pub in_place: u64,
-    /// Those of `in_place` that are also in a backup on another disk.
+    /// The part of `in_place` that is also in a backup on another disk.
     pub in_place_backed_up: u64,
-    /// The others of `one_copy` that are on this device.
+    /// The part of `one_copy` that is not in place and has its copy on this device.
     pub only_here: u64,
     /// See [`Safety::Lost`].
     pub lost: u64,
-    /// Those of `one_copy` that are no photos or videos.
+    /// The part of `one_copy` that is neither a photo nor a video, such as documents.
     pub other_files: u64,
-    /// Those of `other_files` that were left in place.
+    /// The part of `other_files` that was left in place.
     pub other_files_in_place: u64,
 }
 
-/// How safe an original is, from best to worst.
+/// How much an original is at risk, from least to most. A photo with several files gets the greatest risk of any of
+/// them, so the order of the variants matters.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Risk {
     None,
@@ -94,12 +108,12 @@ enum Risk {
 #[derive(Default)]
 pub(crate) struct SafetyCounter {
     counts: SafetyCounts,
-    /// For files that belong together: the worst risk so far, and whether one is a photo or video.
+    /// For each photo with several files: the worst risk so far, and whether any of the files is a photo or video.
     whole_photos: HashMap<FileHash, (Risk, bool)>,
 }
 
 impl CopyHolders {
-    /// The current members and backups.
+    /// Takes the snapshot of the current members and backups.
     pub fn of(core: &Core) -> Self {
         let status = core.node().status();
         let is_restored = core.node().is_restored();
@@ -119,15 +133,15 @@ impl CopyHolders {
             (address, is_on_own_disk)
         });
         let now_ms = now_ms();
-        let heard = |member: &MemberStatus| {
+        let sighting = |member: &MemberStatus| {
             let seen_ms = member.reachable.then_some(now_ms).or(member.last_seen_ms);
             Some((member.id, seen_ms?))
         };
         let mut seen = Sightings {
-            devices: status.members.iter().filter_map(heard).collect(),
+            devices: status.members.iter().filter_map(sighting).collect(),
             backups: core.copies().known_backup.seen(),
         };
-        // A place in which anyone has verified a copy was there at that time.
+        // A device or backup in which anyone has verified a copy existed at that time.
         if let Some(counts) = core.copies().counts.borrow().as_ref() {
             seen.add(&counts.verified.devices, &counts.verified.backups);
         }
@@ -137,7 +151,8 @@ impl CopyHolders {
             is_restored,
             devices: members.filter(|_| !is_restored).collect(),
             backups: backups.collect(),
-            // A catalogue that cannot be read fails each question about copies, too.
+            // The error can be ignored here, because each later question about copies reads the catalogue and fails
+            // too.
             folders: core
                 .projection()
                 .view()
@@ -149,7 +164,8 @@ impl CopyHolders {
         }
     }
 
-    /// Also counts the earlier devices of a restored household, which are members until its first change.
+    /// Also counts the copies on the earlier devices of a restored household. These devices stay members until the
+    /// restored device makes its first change.
     pub fn with_all_members(self) -> Self {
         Self {
             devices: self.members.iter().map(|member| member.id).collect(),
@@ -157,14 +173,17 @@ impl CopyHolders {
         }
     }
 
-    /// The copies of one original. What the records say about this device is compared with its disk.
+    /// The copies of one original. What the catalogue records about this device is checked against the disk, and a
+    /// recorded copy that is missing is reported as suspect. It blocks.
     pub fn copies(&self, view: &View, id: &FileHash) -> Result<Copies> {
         let mut recorded = view.recorded_copies(id, &self.devices)?;
         let Some(photo) = view.photo(id)?.filter(|photo| !photo.purged) else {
-            return Ok(self.judge(id, recorded));
+            return Ok(self.evaluate(id, recorded));
         };
         let originals = &self.core.stores().originals.stored();
         let is_here = originals.len(id).ok().flatten() == Some(photo.size);
+        // The record is wrong if the file is missing or has another length. Do not count that copy, and have it
+        // checked.
         if !is_here
             && recorded
                 .devices
@@ -174,14 +193,15 @@ impl CopyHolders {
         {
             self.core.copies().suspects.here(*id);
         }
-        let copies = self.judge(id, recorded.clone());
-        // The file has just come back, or it is the damaged one that was recorded as lost.
+        let copies = self.evaluate(id, recorded.clone());
+        // The file is here although no copy is recorded. Either it has just come back, or it is the damaged file that
+        // was recorded as lost, so it counts only after a check of its content.
         if is_here
             && copies.count() == 0
             && original_check::inspect(originals, *id, photo.size).is_none()
         {
             recorded.devices.push((self.here, now_ms()));
-            return Ok(self.judge(id, recorded));
+            return Ok(self.evaluate(id, recorded));
         }
         Ok(copies)
     }
@@ -198,33 +218,40 @@ impl CopyHolders {
         Ok(view.contains_unpurged(id)? && self.copies(view, id)?.count() == 0)
     }
 
-    /// Visits the copies of every original by the records alone.
+    /// Calls `visit` with the copies of every original. Unlike [`CopyHolders::copies`], this trusts the records and
+    /// does not check them against this device's disk.
     pub fn visit(&self, view: &View, mut visit: impl FnMut(ListedOriginal, Copies)) -> Result<()> {
         Ok(view.visit_copies(&self.devices, |original, recorded| {
-            visit(original, self.judge(&original.id, recorded));
+            visit(original, self.evaluate(&original.id, recorded));
         })?)
     }
 
-    /// What these copies amount to, for a caller that has left some out.
+    /// Applies the rule of this module to `copies`, and ignores their field `safety`. So a caller can remove a copy and
+    /// ask whether the original would still be safe.
     pub fn safety(&self, copies: &Copies) -> Safety {
         if copies.count() == 0 && copies.in_place.is_empty() {
             return Safety::Lost;
         }
-        let counts = |seen_ms| !is_overdue(seen_ms, self.now_ms);
+        let is_recent = |seen_ms| !is_overdue(seen_ms, self.now_ms);
         let mut devices = copies
             .devices
             .iter()
-            .filter(|copy| counts(self.device_seen(copy)));
-        let is_second = |device, copy: &(String, i64)| {
+            .filter(|copy| is_recent(self.device_seen(copy)));
+        let is_second_copy = |device, copy: &(String, i64)| {
             let backup = self.backup(&copy.0);
-            counts(self.backup_seen(copy))
+            is_recent(self.backup_seen(copy))
                 && !copies.is_archived
-                && backup.is_some_and(|(address, is_here)| self.is_apart(device, address, *is_here))
+                && backup.is_some_and(|(address, is_here)| {
+                    self.is_on_other_disk(device, address, *is_here)
+                })
         };
         match (devices.next(), devices.next()) {
             (Some(_), Some(_)) => Safety::Safe,
             (Some((device, _)), None)
-                if copies.backups.iter().any(|copy| is_second(*device, copy)) =>
+                if copies
+                    .backups
+                    .iter()
+                    .any(|copy| is_second_copy(*device, copy)) =>
             {
                 Safety::Safe
             }
@@ -232,21 +259,25 @@ impl CopyHolders {
         }
     }
 
-    /// The places of these copies, without devices in reach and without the backup with the name `connected`.
+    /// The locations of these copies that cannot be reached now: the offline devices, and all backups except the backup
+    /// with the name `connected`.
     pub fn absent(&self, copies: &Copies, connected: Option<&str>) -> Vec<Absent> {
-        self.listed(copies, connected, |_| true)
+        self.absent_where(copies, connected, |_| true)
     }
 
-    /// The places of these copies that were not seen for [`UNSEEN_DAYS_MAX`] days.
+    /// The locations of these copies that were not seen for [`UNSEEN_DAYS_MAX`] days.
     pub(crate) fn overdue(&self, copies: &Copies) -> Vec<Absent> {
-        let mut overdue = self.listed(copies, None, |seen_ms| is_overdue(seen_ms, self.now_ms));
-        overdue.retain(
-            |one| !matches!(&one.place, CopyLocation::Backup(name) if self.has_later_name(name, copies)),
-        );
+        let mut overdue =
+            self.absent_where(copies, None, |seen_ms| is_overdue(seen_ms, self.now_ms));
+        overdue.retain(|absent| match &absent.place {
+            CopyLocation::Backup(name) => !self.has_later_name(name, copies),
+            CopyLocation::Device(..) => true,
+        });
         overdue
     }
 
-    /// Versions before 0.5 gave a disk another name at another drive letter. Nobody must be asked for the first name.
+    /// Whether the backup disk `name` was recently seen under another name. Versions before 0.5 gave a disk a new name
+    /// when its drive letter changed, and people must not be asked to connect a disk that only has an outdated name.
     fn has_later_name(&self, name: &str, copies: &Copies) -> bool {
         copies.backups.iter().any(|copy| {
             name.starts_with("file:")
@@ -255,7 +286,8 @@ impl CopyHolders {
         })
     }
 
-    fn listed(
+    /// As [`CopyHolders::absent`], but only the locations for which `is_wanted` accepts the time of the last sighting.
+    fn absent_where(
         &self,
         copies: &Copies,
         connected: Option<&str>,
@@ -263,7 +295,7 @@ impl CopyHolders {
     ) -> Vec<Absent> {
         let devices = copies.devices.iter().filter_map(|copy| {
             let seen_ms = Some(self.device_seen(copy)).filter(|ms| is_wanted(*ms))?;
-            let member = self.members.iter().find(|one| one.id == copy.0)?;
+            let member = self.members.iter().find(|member| member.id == copy.0)?;
             (!member.reachable).then(|| {
                 (
                     CopyLocation::Device(member.id, member.name.clone()),
@@ -284,12 +316,12 @@ impl CopyHolders {
         devices.chain(backups).map(absent).collect()
     }
 
-    /// The places that were seen recently enough, whenever their copies were verified.
+    /// The devices and backups that were seen within [`UNSEEN_DAYS_MAX`] days.
     pub(crate) fn recent(&self) -> Recent {
         self.seen.recent(self.now_ms)
     }
 
-    /// Takes the places as seen at these times too.
+    /// Adds further sightings. The later time counts for each device and backup.
     pub(crate) fn add_sightings(&mut self, seen: &Sightings) {
         self.seen.add(&seen.devices, &seen.backups);
     }
@@ -305,37 +337,47 @@ impl CopyHolders {
         last_seen(*verified_ms, self.seen.backups.get(name))
     }
 
+    /// The entry of `backups` for the backup or disk with this name. `None` if the household no longer uses its
+    /// address.
     fn backup(&self, name: &str) -> Option<&(String, Option<bool>)> {
         let mut backups = self.backups.iter();
         backups.find(|(address, _)| address == address_of(name))
     }
 
-    /// Whether a backup is known not to be on a device's disk. `is_here` says whether it is on this device's.
-    fn is_apart(&self, device: DeviceId, address: &str, is_here: Option<bool>) -> bool {
+    /// Whether the backup at `address` is known not to be on the disk of `device`. `is_here` says whether the backup is
+    /// on this device's disk.
+    fn is_on_other_disk(&self, device: DeviceId, address: &str, is_here: Option<bool>) -> bool {
         if device == self.here || !address.starts_with("file:") {
             return is_here == Some(false);
         }
         is_apart_from_other(address, is_here, self.folders.get(&device.0))
     }
 
-    fn judge(
+    /// Turns the recorded copies of an original into the copies that count, and decides how safe it is.
+    fn evaluate(
         &self,
         id: &FileHash,
         RecordedCopies {
             mut devices,
-            backups: mut backups,
+            mut backups,
             in_place,
             ..
         }: RecordedCopies,
     ) -> Copies {
-        // It was hashed when it arrived.
+        // A restored device has not recorded its copies yet. Each of them was hashed when it was downloaded.
         if self.is_restored && self.core.stores().originals.holds(id) {
             devices.push((self.here, 0));
         }
-        let place = &*self.core.copies().known_backup;
-        backups.retain(|(name, _)| self.backup(name).is_some() && !place.leaves_out_history(name));
+        let known_backup = &*self.core.copies().known_backup;
+        // A backup does not count if it is no longer used, or if a restore from it would leave out this device's
+        // history.
+        backups.retain(|(name, _)| {
+            self.backup(name).is_some() && !known_backup.leaves_out_history(name)
+        });
         let mut copies = Copies {
-            is_archived: backups.iter().any(|(name, _)| place.is_archived(name, id)),
+            is_archived: backups
+                .iter()
+                .any(|(name, _)| known_backup.is_archived(name, id)),
             devices,
             backups,
             in_place,
@@ -347,21 +389,21 @@ impl CopyHolders {
 }
 
 impl Copies {
-    /// Their number. The backup counts once.
+    /// The number of copies. All disks of the backup together count as one copy, and files in place do not count.
     pub fn count(&self) -> usize {
         self.devices.len() + usize::from(!self.backups.is_empty())
     }
 
-    /// Whether this device has one.
+    /// Whether `device` has a copy.
     pub fn is_on(&self, device: DeviceId) -> bool {
-        self.devices.iter().any(|(one, _)| *one == device)
+        self.devices.iter().any(|(holder, _)| *holder == device)
     }
 
     /// When the copy in the backup with this name was checked, if it has one.
     pub fn in_backup(&self, name: &str) -> Option<i64> {
         self.backups
             .iter()
-            .find(|(one, _)| one == name)
+            .find(|(backup, _)| backup == name)
             .map(|(_, verified_ms)| *verified_ms)
     }
 }
@@ -392,7 +434,8 @@ impl SafetyCounts {
 }
 
 impl SafetyCounter {
-    /// `is_backed_up` says whether its file in place and its backup are on different disks.
+    /// Counts one original, unless it is in the trash. `is_backed_up` says whether it has a file in place and a backup
+    /// on another disk.
     pub(crate) fn add(
         &mut self,
         original: ListedOriginal,
@@ -422,6 +465,7 @@ impl SafetyCounter {
         }
     }
 
+    /// Returns the totals, in which each photo with several files counts once.
     pub(crate) fn finish(mut self) -> SafetyCounts {
         for (risk, is_media) in self.whole_photos.into_values() {
             self.counts.add(risk, is_media);
@@ -439,19 +483,21 @@ pub fn counts(core: &Core) -> Option<SafetyCounts> {
         .map(|counts| counts.safety)
 }
 
-/// Answers `is:safe`, `is:only-copy` and `is:lost` in a query.
+/// Gives a query the safety of each photo if it contains `is:safe`, `is:only-copy` or `is:lost`. The search index does
+/// not know about copies.
 pub async fn resolve(core: &Core, mut query: Query) -> Result<Query> {
     if !query.asks_for_safety() {
         return Ok(query);
     }
-    let places = CopyHolders::of(core);
+    let holders = CopyHolders::of(core);
     let resolved = core.read(move |view| {
         let mut photos = Vec::new();
-        places.visit(view, |original, copies| {
+        holders.visit(view, |original, copies| {
             photos.push((original.id, copies.safety));
         })?;
         if view.count_other_versions()? > 0 {
-            // Searches find only current versions. One that is nowhere is as safe as its substitute.
+            // Searches find only current versions. A current version that exists nowhere is not visited, so it gets the
+            // safety of the visited version that stands in for it.
             let listed = HashSet::<_>::from_iter(photos.iter().map(|(id, _)| *id));
             for (id, _) in &mut photos {
                 *id = Some(view.current(id)?)
@@ -465,16 +511,22 @@ pub async fn resolve(core: &Core, mut query: Query) -> Result<Query> {
     resolved.await
 }
 
-/// Whether a folder is known not to be on the disk of another device, by what that device has recorded.
+/// Whether the backup's folder is known not to be on the disk of another device. `is_here` says whether the folder is
+/// on this device's disk, and `theirs` is what the other device has recorded.
+///
+/// A folder that is not on this device's disk may be a network share of the other PC. A photo on that PC and in the
+/// backup would then be on one disk. So the answer is no until that PC has recorded otherwise, which it does from
+/// feature level 3 on. The answer stays no if that PC never sees the folder.
 fn is_apart_from_other(
     address: &str,
     is_here: Option<bool>,
     theirs: Option<&BackupFolder>,
 ) -> bool {
-    // If this device knows the folder, it may have another path there.
-    let is_about_it = |theirs: &BackupFolder| is_here.is_some() || theirs.address == address;
+    // The other device may know the folder by another path. So if this device has seen the folder, the addresses need
+    // not match.
+    let is_about_backup = |theirs: &BackupFolder| is_here.is_some() || theirs.address == address;
     is_here == Some(true)
-        || theirs.is_some_and(|theirs| is_about_it(theirs) && !theirs.is_on_own_disk)
+        || theirs.is_some_and(|theirs| is_about_backup(theirs) && !theirs.is_on_own_disk)
 }
 
 #[cfg(test)]

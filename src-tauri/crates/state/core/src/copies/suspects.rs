@@ -1,4 +1,8 @@
-//! Reports of copies that may be missing or damaged, although the ledger lists them.
+//! A queue of copies that may be missing or damaged although the ledger lists them.
+//!
+//! Code that fails to read an original reports it here and moves on. A worker of the feature `replication` takes the
+//! reports, checks each copy, and repairs it or records its loss. Without that, a photo whose file has vanished would
+//! count as safe until the next scrub.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +11,8 @@ use tokio::sync::watch;
 
 use crate::payload::PHOTOS_PER_PAYLOAD;
 
-/// Reports kept per kind. Further ones return when the file is read again, or with the next scrub.
+/// The most reports that are kept for this device, and for the backup. A dropped report is made again when the file is
+/// next read, or by the next scrub.
 pub const DOUBTS_MAX: usize = PHOTOS_PER_PAYLOAD;
 
 /// The copies to check.
@@ -17,7 +22,7 @@ pub struct SuspectCopies {
     repairs: watch::Sender<u64>,
 }
 
-/// The reported originals, by the place of the copy.
+/// The reported originals, by the location of the suspect copy.
 #[derive(Clone, Debug, Default)]
 pub struct Reported {
     /// On this device.
@@ -32,6 +37,7 @@ impl SuspectCopies {
         let mut taken = Reported::default();
         self.reported.send_if_modified(|all| {
             std::mem::swap(all, &mut taken);
+            // Emptying the queue is no news, so nobody is woken.
             false
         });
         taken
@@ -47,9 +53,9 @@ impl SuspectCopies {
         self.add(|reported| &mut reported.backup, id);
     }
 
-    fn add(&self, of: impl Fn(&mut Reported) -> &mut BTreeSet<FileHash>, id: FileHash) {
+    fn add(&self, select: impl Fn(&mut Reported) -> &mut BTreeSet<FileHash>, id: FileHash) {
         self.reported.send_if_modified(|reported| {
-            let copies = of(reported);
+            let copies = select(reported);
             copies.len() < DOUBTS_MAX && copies.insert(id)
         });
     }
@@ -59,7 +65,7 @@ impl SuspectCopies {
         self.repairs.send_modify(|count| *count += 1);
     }
 
-    /// How often that has happened.
+    /// The number of repairs so far, for workers that wait for the next repair.
     pub fn repairs(&self) -> watch::Receiver<u64> {
         self.repairs.subscribe()
     }

@@ -1,5 +1,8 @@
-//! Converts errors from the crates below to library errors: a full disk with the library's folder,
-//! and a photo with its name.
+//! Converts the errors of the crates below the core into [`LibraryError`]s, and a `LibraryError` into the `Trouble`
+//! that a status shows.
+//!
+//! Each of those crates reports a full disk in its own way. These functions turn all of them into
+//! [`LibraryError::DiskFull`] with the library's folder, so the user learns which disk needs room.
 
 use std::io;
 use std::path::Path;
@@ -16,7 +19,7 @@ impl From<&LibraryError> for Trouble {
     fn from(error: &LibraryError) -> Self {
         let message = match error {
             LibraryError::Feature(error) => error.said(),
-            // Its code would tell neither the file nor the system's reason.
+            // The code `internal` alone would name neither the file nor the system's reason.
             LibraryError::Io { path, source, .. } => Some(
                 FILE_FAILED
                     .with("path", path.display())
@@ -31,7 +34,7 @@ impl From<&LibraryError> for Trouble {
     }
 }
 
-/// Says in an I/O error what was done to which file.
+/// Adds the operation and the path to an I/O error, as in `fs::read(path).doing("read", path)`.
 pub trait IoContext<T> {
     /// See [`LibraryError::io`].
     fn doing(self, verb: &'static str, path: &Path) -> Result<T>;
@@ -43,7 +46,7 @@ impl<T> IoContext<T> for io::Result<T> {
     }
 }
 
-/// An error of the ledger of the library in `root`.
+/// Converts an error of the node. `root` is the library's folder.
 pub fn node_error(root: &Path, error: NodeError) -> LibraryError {
     if error.is_disk_full() {
         return LibraryError::DiskFull {
@@ -53,7 +56,7 @@ pub fn node_error(root: &Path, error: NodeError) -> LibraryError {
     LibraryError::Node(error)
 }
 
-/// An error of the originals of the library in `root`.
+/// Converts an error of the store of originals. `root` is the library's folder.
 pub fn original_error(root: &Path, error: OriginalError) -> LibraryError {
     match error {
         OriginalError::DiskFull { .. } => LibraryError::DiskFull {
@@ -64,7 +67,7 @@ pub fn original_error(root: &Path, error: OriginalError) -> LibraryError {
     }
 }
 
-/// An error of the previews of the library in `root`.
+/// Converts an error of the store of previews. `root` is the library's folder.
 pub fn preview_error(root: &Path, error: PreviewError) -> LibraryError {
     match error {
         PreviewError::DiskFull { .. } => LibraryError::DiskFull {

@@ -1,11 +1,13 @@
-//! Parts of error messages that depend on what is known.
+//! Builds the parts of [`LibraryError`]'s texts that depend on the error's fields, such as which disk to connect or
+//! which command to run.
 
 use kinfolio_node::{NodeError, SubmitError};
 
 use super::LibraryError;
 use crate::backup_name::disk_of;
 
-/// Why an original is not available, and what to do.
+/// The end of the sentence "the original of ID …": where the original is or is not, and what the user can do. The
+/// parameters are the fields of [`LibraryError::OriginalMissing`].
 pub fn copy_locations(
     added_by: Option<&str>,
     away: &[String],
@@ -50,7 +52,8 @@ pub fn copy_locations(
 }
 
 impl LibraryError {
-    /// Adds whether the requested change was recorded before the error.
+    /// Notes whether the requested change was recorded before the catalogue or the index failed, so that the text can
+    /// say whether to repeat the change. Other errors stay as they are.
     pub(crate) fn of_change(mut self, was_recorded: bool) -> Self {
         if let Self::BehindFull { recorded, .. } | Self::Behind { recorded, .. } = &mut self {
             *recorded = Some(was_recorded);
@@ -59,8 +62,9 @@ impl LibraryError {
     }
 }
 
-/// Whether the requested change was saved, if there was one.
-pub(super) fn beginning(recorded: Option<bool>) -> &'static str {
+/// The start of an error's text, which says whether the requested change was saved. It is empty if no change was
+/// requested.
+pub(super) fn saved_prefix(recorded: Option<bool>) -> &'static str {
     match recorded {
         Some(true) => "the change was saved but is not shown yet: ",
         Some(false) => "nothing was changed: ",
@@ -68,14 +72,15 @@ pub(super) fn beginning(recorded: Option<bool>) -> &'static str {
     }
 }
 
-pub fn end(recorded: Option<bool>) -> &'static str {
+/// The end of the same text, which says whether to try again.
+pub fn retry_advice(recorded: Option<bool>) -> &'static str {
     match recorded {
         Some(true) => "; do not repeat the change",
         Some(false) | None => "; try again",
     }
 }
 
-/// The command that helps with an error of the ledger, which knows no commands itself.
+/// A sentence that names the command which helps after an error of the node. The ledger's crates know no commands.
 pub(super) fn node_advice(error: &NodeError) -> &'static str {
     match error {
         NodeError::RecoveryKey { .. } => {
@@ -90,7 +95,7 @@ pub(super) fn node_advice(error: &NodeError) -> &'static str {
     }
 }
 
-/// The same for a refused request.
+/// As [`node_advice`], for an edit or request that the node has refused.
 pub(super) fn submit_advice(error: &SubmitError) -> &'static str {
     match error {
         SubmitError::HasQuorum => ". Remove lost devices with `kinfolio devices remove`",

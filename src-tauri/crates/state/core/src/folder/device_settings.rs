@@ -32,7 +32,7 @@ pub struct DeviceSettings {
 /// The addresses of one of the household's devices.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct PeerAddress {
-    /// Its id.
+    /// The device's id.
     pub device: DeviceId,
     /// Its addresses, such as `192.168.1.7:8788`, tried in this order.
     pub addresses: Vec<SocketAddr>,

@@ -1,4 +1,7 @@
-//! The small files of a library, and its lock.
+//! The two kinds of small file in a library's folder, and the lock that lets only one process open the library.
+//!
+//! A [`StateFile`] holds one value and is replaced as a whole. An [`AppendLog`] holds records and grows. Both survive a
+//! crash during a write. [`small_files`] decides what happens if such a file is lost anyway.
 
 mod append_log;
 pub mod small_files;
@@ -18,13 +21,16 @@ use crate::folder::permissions;
 pub use append_log::{AppendLog, Cursor, Span};
 pub use state_file::StateFile;
 
-/// Replaces a file durably.
+/// Replaces a file atomically, and returns once the new content is on the disk.
 pub fn write_durably(path: &Path, bytes: &[u8]) -> Result<()> {
     files::replace_durably(path, bytes).doing("write", path)
 }
 
-/// Takes the library's lock, or reports who may hold it. From then on no other account can open the
-/// folder. If the access of other accounts cannot be removed, a new library is not created there.
+/// Takes the library's lock, and removes the access of other accounts to its folder.
+///
+/// # Errors
+/// [`LibraryError::InUse`] if another process has the lock. A folder that stays open to other accounts is an error only
+/// for a new library. An existing library still opens, with a warning in the log.
 pub fn lock(layout: &Layout) -> Result<FileLock> {
     let root = layout.root();
     if let Err(source) = permissions::restrict_access(root) {
@@ -56,7 +62,7 @@ fn read_if_present(path: &Path) -> Result<Option<Vec<u8>>> {
     }
 }
 
-/// Creates only the last folder of the path, if it is missing.
+/// Creates the parent folder of `path` if it is missing, but no folders above that.
 fn create_parent(path: &Path) -> io::Result<()> {
     match path.parent().map(fs::create_dir) {
         Some(Err(error)) if error.kind() != io::ErrorKind::AlreadyExists => Err(error),

@@ -1,4 +1,7 @@
-//! The location of a library and the paths inside it. Writes nothing.
+//! The names of all files and folders inside a library ([`Layout`]), and the default location of a library.
+//!
+//! These names are a stored format, so some keep older words, such as `bucket` for the backup and `thumbs` for
+//! previews. Nothing here writes to the disk, except `Layout::set_aside`.
 
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -77,7 +80,7 @@ paths! {
     pub sources = "sources.log";
     /// The files in place that somebody has deleted, and whether people were asked about them.
     pub deleted_files = "deleted-files.json";
-    /// What each sidecar said when it was last read, for the photos that have two.
+    /// The values that each sidecar had when it was last read, for the photos that have two sidecars.
     pub sidecars = "sidecars.log";
     /// The files that have gone bad in people's folders.
     pub damaged_files = "damaged-files";
@@ -89,7 +92,7 @@ paths! {
     pub imports = "imports";
     /// Exists while this folder is being set up for a device that joins a household.
     pub(crate) joining = "joining";
-    /// Names the folder that the library is in, if that is another one.
+    /// Exists if the library has moved, and contains the path of its new folder.
     pub(crate) moved_to = "moved-to";
     /// Exists while a library is being moved into this folder, and names its device.
     pub(crate) moving = "moving";
@@ -111,7 +114,7 @@ paths! {
     pub held_purges = "purges.json";
     /// Removals of devices that were begun here and are not finished.
     pub removals = "removals.json";
-    /// What tells a lost small file from one that never existed.
+    /// The entries that distinguish a lost small file from a file that was never written. See `small_files`.
     pub(crate) spare = "spare";
     /// The progress of the latest scrub.
     pub scrub = "scrub.json";
@@ -179,7 +182,8 @@ impl Layout {
         }
     }
 
-    /// A library that is being joined, moved or restored has no settings yet, or no longer.
+    /// Whether `library.toml` has existed and is gone by accident. It is missing on purpose in a folder that is joining
+    /// a household, or that a library is moving into or has left.
     fn has_lost_its_settings(&self) -> bool {
         let marks = [self.joining(), self.moving(), self.moved_to()];
         self.spare().join("library.toml").exists() && !marks.iter().any(|mark| mark.exists())
@@ -205,12 +209,14 @@ impl Layout {
         self.catalog().join("proof")
     }
 
-    /// Up to which block all `previews` or `originals` from other devices were downloaded.
+    /// The file that records up to which block all files from other devices were downloaded. `what` is `previews` or
+    /// `originals`.
     pub fn downloaded(&self, what: &str) -> PathBuf {
         self.root.join("thumbs").join(format!("gathered-{what}"))
     }
 
-    /// Renames the folder of a closed library, so that another one can take its place. Returns the new path.
+    /// Renames the folder of a closed library to `NAME-until-DATE`, and creates an empty folder for a new library in
+    /// its place. Returns the new path of the old library.
     ///
     /// # Errors
     /// The folder cannot be renamed.
@@ -251,7 +257,8 @@ pub fn default_folder() -> Option<PathBuf> {
     ))
 }
 
-/// Only Windows has two data folders. It may copy the roaming one to a server, so new libraries are in the other.
+/// Chooses between the local and the roaming data folder, which differ only on Windows. Windows may copy the roaming
+/// folder to a server, so new libraries go into the local folder. An existing library stays where it is.
 fn folder_among(local: &Path, roaming: &Path, exists: impl Fn(&Path) -> bool) -> PathBuf {
     let earlier = roaming.join("kinfolio");
     if exists(&Layout::new(&earlier).settings()) {
@@ -261,15 +268,16 @@ fn folder_among(local: &Path, roaming: &Path, exists: impl Fn(&Path) -> bool) ->
     }
 }
 
-/// The file, outside any library, that records which folder a device ran in last. `None` if the
-/// user's folders are unknown.
+/// The location, outside any library, of the marks that record in which folder each device ran last. The node uses them
+/// to notice that a library was copied or put back. `None` if the user's folders are unknown.
 pub fn folder_marks() -> Option<PathBuf> {
     let named = kinfolio_environment::variable("XDG_STATE_HOME").map(PathBuf::from);
     let named = named.filter(|folder| cfg!(target_os = "linux") && folder.is_absolute());
     let state = named
         .or_else(dirs::state_dir)
         .map(|state| state.join("kinfolio/devices"));
-    // macOS and Windows have no folder for state. On macOS, `kinfolio` in this one is the library.
+    // macOS and Windows have no folder for state. On macOS, `kinfolio` in the data folder is the library itself, so the
+    // marks need another name.
     state.or_else(|| dirs::data_local_dir().map(|data| data.join("kinfolio-state/devices")))
 }
 

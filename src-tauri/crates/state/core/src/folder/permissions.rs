@@ -1,6 +1,8 @@
-//! Removes the access of other accounts on this machine to a library's folder. So they cannot read
-//! anything in it, whatever the modes of the files inside. Also refuses folders that cannot hold a
-//! library.
+//! Checks that a folder can hold a library, and keeps other accounts out of it.
+//!
+//! `restrict_access` removes the access of other accounts to the library's folder, so they cannot read anything in it,
+//! whatever the modes of the files inside. `check_file_system` refuses locations that would damage a new library, such
+//! as a folder in OneDrive or an exFAT disk.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
@@ -75,8 +77,8 @@ impl FeatureError for FolderError {
 /// The files that [`check_file_system`] creates and removes. A crash may leave them behind.
 pub(crate) const LINK_CHECK: [&str; 2] = ["link-check", "link-check.2"];
 
-/// Checks that no cloud program manages `folder`, and that its file system has hard links. Those without have no
-/// lasting inode numbers either, and by these a device tells its library from a copy.
+/// Checks that no cloud program manages `folder`, and that its file system has hard links. File systems without hard
+/// links have no lasting inode numbers either, and a device needs those to distinguish its library from a copy.
 pub(crate) fn check_file_system(folder: &Path) -> Result<(), FolderError> {
     let path = folder.to_path_buf();
     match folder.canonicalize() {

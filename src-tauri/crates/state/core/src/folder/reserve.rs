@@ -1,5 +1,8 @@
-//! Disk space that is set aside, so that a library still opens when its disk is full. The catalogue cannot be opened
-//! without writing to it.
+//! Reserves some disk space in a file, so that a library still opens when its disk is full.
+//!
+//! The catalogue cannot be opened without writing to it. Without the reserve, a family whose disk has filled up could
+//! not even start Kinfolio to see what is wrong. `lifecycle/opening.rs` releases the reserve step by step until the
+//! catalogue opens, and fills it again once the disk has room.
 
 use std::fs::File;
 use std::io;
@@ -8,27 +11,28 @@ use fs4::fs_std::FileExt;
 
 use crate::folder::layout::Layout;
 
+/// The size of the full reserve.
 const BYTES: u64 = 4 << 20;
 
-/// It is released in steps, because other programs take what is left over.
+/// The reserve is released in steps of this size, because other programs would take whatever is left over.
 const STEP_BYTES: u64 = 256 << 10;
 
 /// Nothing is set aside on a disk with less free space.
 const FREE_MIN: u64 = 32 << 20;
 
-/// Sets the space aside, if there is enough.
+/// Fills the reserve, if the disk has at least `FREE_MIN` bytes free.
 pub(crate) fn fill(layout: &Layout) -> io::Result<()> {
-    let is_full = layout
+    let is_filled = layout
         .reserve()
         .metadata()
         .is_ok_and(|found| found.len() >= BYTES);
-    if !is_full && fs4::available_space(layout.root())? >= FREE_MIN {
+    if !is_filled && fs4::available_space(layout.root())? >= FREE_MIN {
         File::create(layout.reserve())?.allocate(BYTES)?;
     }
     Ok(())
 }
 
-/// Releases some of it if the disk is full, for the small files that a node writes when it starts.
+/// Releases one step of the reserve if the disk is full, for the small files that a node writes when it starts.
 pub(crate) fn make_room(layout: &Layout) -> io::Result<()> {
     if fs4::available_space(layout.root())? < STEP_BYTES {
         release(layout)?;
@@ -36,7 +40,7 @@ pub(crate) fn make_room(layout: &Layout) -> io::Result<()> {
     Ok(())
 }
 
-/// Releases some of it. Returns whether any was left.
+/// Releases one step of the reserve. Returns false if the reserve was already empty.
 pub(crate) fn release(layout: &Layout) -> io::Result<bool> {
     let file = File::options().write(true).open(layout.reserve())?;
     let left = file.metadata()?.len();

@@ -1,5 +1,7 @@
-//! The API token. Anyone who has it can use the API over the network. This module does not know
-//! HTTP.
+//! This device's admin token, which is stored in the file `api-token`. Anyone who has the token can use the API over
+//! the network.
+//!
+//! This module creates, reads and compares the token. It does not know HTTP.
 
 use std::path::Path;
 
@@ -23,8 +25,8 @@ impl Token {
         Ok(token)
     }
 
-    /// Creates a token if the file is missing or damaged, because no server starts without one. A failure is reported
-    /// when the token is read.
+    /// Creates a new token if the file is missing or damaged, because no server starts without a token. An error is
+    /// ignored here, and is reported when the token is read.
     pub(crate) fn replace_if_lost(path: &Path) {
         let is_lost = match std::fs::read(path) {
             Ok(content) => !small_files::may_be_token(&content),

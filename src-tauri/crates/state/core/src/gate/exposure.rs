@@ -1,4 +1,8 @@
-//! Compares what links send in two views. Only the photos that differ are looked at.
+//! Finds out what a change would reveal, by comparing what links send in the view before the change and in the view
+//! after it. The gate calls [`find`] for each trial, and then decides about each [`Exposure`].
+//!
+//! Only the photos that can differ are compared: the changed files, the files that are related to them, and the photos
+//! that a link gains because its album was renamed or got another search.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,16 +15,17 @@ use crate::error::Result;
 use crate::reading::labels::shared_albums;
 use crate::reading::query;
 
-/// Somebody would get what they do not get now.
+/// One photo, or a detail of it, that somebody would get after a change and does not get now.
 #[derive(Clone, Debug)]
 pub struct Exposure {
-    /// What that is.
+    /// What is exposed.
     pub kind: Kind,
     /// The album whose link would send it, by its name before the change. Empty for [`Kind::Unhides`].
     pub album: String,
     /// The file that would be shown for the photo.
     pub photo: FileHash,
-    /// The files whose edits can be the reason: all of the photo in both views, with their versions and copies.
+    /// The files whose edits can have caused the exposure: all files of the photo in both views, with their versions.
+    /// If the photo returns or is unhidden, the files with the same picture are included.
     pub(crate) files: BTreeSet<FileHash>,
 }
 
@@ -41,13 +46,14 @@ pub enum Kind {
     Unhides,
 }
 
-/// An album with a link after a change, and the album that had this link before.
-struct Shared {
+/// An album that has a link after a change, and the album that had this link before. Each comes with its name.
+struct SharedAlbum {
     after: (String, Album),
     before: Option<(String, Album)>,
 }
 
-/// All that is exposed in `after`, in which these files have changed.
+/// Lists everything that the view `after` exposes in comparison with the gate's view. `changed` has the files that
+/// differ between the two.
 pub(super) async fn find(
     gate: &Gate,
     after: &View,
@@ -58,6 +64,7 @@ pub(super) async fn find(
     let mut files = BTreeSet::from_iter(changed.iter().copied());
     files.extend(block_in_place(|| after.alike_files(&changed))?);
     let mut exposed = Vec::new();
+    // Unhiding a photo exposes it even if there is no link.
     if before.clone().without_hidden().withholds_any()? {
         for id in &files {
             if before.is_hidden(id)? && !after.is_hidden(id)? {
@@ -68,11 +75,12 @@ pub(super) async fn find(
     if shared.is_empty() {
         return Ok(exposed);
     }
-    let mut redefined = BTreeSet::new();
-    for one in &shared {
-        redefined.extend(gained(gate, after, one).await?);
+    let mut gained_or_changed = BTreeSet::new();
+    for album in &shared {
+        gained_or_changed.extend(gained(gate, after, album).await?);
     }
-    files.extend(&redefined);
+    files.extend(&gained_or_changed);
+    // Links send whole photos, so each file is replaced by the file that is shown for its photo.
     let mut photos = BTreeSet::new();
     block_in_place(|| {
         for id in &files {
@@ -80,24 +88,28 @@ pub(super) async fn find(
         }
         Result::<()>::Ok(())
     })?;
-    redefined.extend(changed);
-    for some in Vec::from_iter(photos).chunks(sent::PHOTOS_PER_STEP) {
-        exposed.extend(compare(gate, after, &shared, some, &redefined).await?);
+    gained_or_changed.extend(changed);
+    for chunk in Vec::from_iter(photos).chunks(sent::PHOTOS_PER_STEP) {
+        exposed.extend(compare(gate, after, &shared, chunk, &gained_or_changed).await?);
     }
     Ok(exposed)
 }
 
-/// The albums with links in `after`. One whose links come from several albums is listed for each of those.
-fn shared_in(before: &View, after: &View) -> Result<Vec<Shared>> {
+/// The albums that have links in `after`. An album whose links come from several earlier albums, as after a merge, is
+/// listed once for each of those.
+fn shared_in(before: &View, after: &View) -> Result<Vec<SharedAlbum>> {
     let earlier = shared_albums(before)?;
-    // A new link is what a person wants, but an undo can also bring back one that had ended with its album.
+    // Links that the change creates are left out, because a person wants a new link to show its album. A known link
+    // that had ended with its album counts, because an undo can bring it back.
     let known = before.link_hashes()?;
     let mut all = BTreeMap::new();
     for (name, album) in shared_albums(after)? {
         for hash in album.links.keys().filter(|hash| known.contains(hash)) {
-            let before = earlier.iter().find(|(_, one)| one.links.contains_key(hash));
+            let before = earlier
+                .iter()
+                .find(|(_, candidate)| candidate.links.contains_key(hash));
             all.entry((name.clone(), before.map(|(name, _)| name)))
-                .or_insert_with(|| Shared {
+                .or_insert_with(|| SharedAlbum {
                     after: (name.clone(), album.clone()),
                     before: before.map(|(name, album)| (name.clone(), album.clone())),
                 });
@@ -106,19 +118,22 @@ fn shared_in(before: &View, after: &View) -> Result<Vec<Shared>> {
     Ok(all.into_values().collect())
 }
 
-/// The photos that a link may gain without a change of theirs, because it has another album or another search.
-async fn gained(gate: &Gate, after: &View, shared: &Shared) -> Result<BTreeSet<FileHash>> {
+/// The photos that a link may gain although they have not changed, because the link now belongs to another album or its
+/// album has another search.
+async fn gained(gate: &Gate, after: &View, shared: &SharedAlbum) -> Result<BTreeSet<FileHash>> {
     let (name, album) = &shared.after;
     let before = shared.before.as_ref();
     let mut files = BTreeSet::new();
     if before.map(|(name, _)| name) != Some(name) {
+        // This only reads the photos of the album. Nothing is renamed.
         files = after.labelled(&LabelRename {
             list: LabelKind::Albums,
             from: name.clone(),
             to: None,
         })?;
     }
-    // Setting the same search again agrees to the photos that have waited because a place got another name.
+    // Setting the same search again is how a person agrees to the photos that were withheld because a place got another
+    // name.
     let is_agreed = |view: &View| {
         let consent = view.place_consent(name)?;
         Result::<_>::Ok(consent.is_none_or(|consent| consent.is_complete()))
@@ -131,17 +146,19 @@ async fn gained(gate: &Gate, after: &View, shared: &Shared) -> Result<BTreeSet<F
             Some(searcher) => query::all(searcher, search, true).await.ok(),
             None => None,
         };
+        // If the search cannot be run, any photo may match it.
         let all = || block_in_place(|| Ok(after.changed_since(None, usize::MAX)?.0));
         files.extend(found.map_or_else(all, Result::<_>::Ok)?);
     }
     Ok(files)
 }
 
-/// What the links expose of some photos. Without an index, the `changed` ones are taken to begin to match each search.
+/// Compares what each link sends of the photos `ids` before and after the change. Without an index, the `changed`
+/// photos are assumed to match each smart album now and not to have matched it before.
 async fn compare(
     gate: &Gate,
     after: &View,
-    shared: &[Shared],
+    shared: &[SharedAlbum],
     ids: &[FileHash],
     changed: &BTreeSet<FileHash>,
 ) -> Result<Vec<Exposure>> {
@@ -150,17 +167,17 @@ async fn compare(
         let now = after.photos(ids)?;
         let mut earlier = BTreeMap::new();
         for photo in &now {
-            earlier.extend(as_it_was(before, after, photo)?.map(|was| (photo.id, was)));
+            earlier.extend(earlier_record(before, after, photo)?.map(|was| (photo.id, was)));
         }
         Result::<_>::Ok((now, earlier))
     })?;
     let searcher = gate.searcher.as_ref();
-    let albums = Vec::from_iter(shared.iter().map(|one| one.after.clone()));
+    let albums = Vec::from_iter(shared.iter().map(|link| link.after.clone()));
     let shown_now = sent::among(searcher, after, &albums, &now, changed).await?;
     let albums = Vec::from_iter(
         shared
             .iter()
-            .map(|one| one.before.clone().unwrap_or_default()),
+            .map(|link| link.before.clone().unwrap_or_default()),
     );
     let records = Vec::from_iter(earlier.values().cloned());
     let shown_before = sent::among(searcher, before, &albums, &records, &BTreeSet::new()).await?;
@@ -188,8 +205,9 @@ async fn compare(
     Ok(exposed)
 }
 
-/// The record that was shown for a photo before. A new file may have joined a known one, as a JPEG joins its RAW file.
-fn as_it_was(before: &View, after: &View, photo: &PhotoFile) -> Result<Option<PhotoFile>> {
+/// The record that was shown for a photo before the change. `None` if the photo is new. The record can be of another
+/// file, because a new file may have joined a known photo, as a JPEG joins its RAW file.
+fn earlier_record(before: &View, after: &View, photo: &PhotoFile) -> Result<Option<PhotoFile>> {
     let files = after.files_of_photo(&photo.id)?;
     for id in photo.versions.iter().chain(&files) {
         if let Some(was) = before.photo(&before.current(id)?)? {
@@ -199,7 +217,8 @@ fn as_it_was(before: &View, after: &View, photo: &PhotoFile) -> Result<Option<Ph
     Ok(None)
 }
 
-/// An edit can show anything: a crop may be gone, or somebody may have written into the picture.
+/// Whether the photo now shows another version with other picture data. Such a version can reveal anything: a crop may
+/// be gone, or somebody may have written into the picture.
 fn has_new_picture(was: &PhotoFile, now: &PhotoFile) -> bool {
     let are_versions = now.versions.contains(&was.id) || was.versions.contains(&now.id);
     // Without a hash of the picture data, an equal preview says nothing about the other frames of a GIF.
@@ -213,7 +232,10 @@ fn is_of_removed_picture(id: &FileHash, (before, after): (&View, &View)) -> Resu
     Ok(!copies.is_empty() && copies.iter().all(|copy| copy.trashed || copy.purged))
 }
 
-/// Removing a value exposes nothing. Names reach visitors only inside another version of an original.
+/// Whether the links of `album` would send a caption, title, position or name that they did not send before.
+///
+/// Removing a value exposes nothing. Names reach visitors only inside an original, so they matter only if a link sends
+/// originals and would send another version than before.
 fn has_new_details(
     (before, was): (&View, &PhotoFile),
     (after, now): (&View, &PhotoFile),
@@ -228,6 +250,7 @@ fn has_new_details(
         || may_send_new_name && sent::version(after, now)? != sent::version(before, was)?)
 }
 
+/// Builds an exposure, and collects its files from both views.
 fn exposure(kind: Kind, album: &str, photo: FileHash, views: (&View, &View)) -> Result<Exposure> {
     let mut files = BTreeSet::new();
     for view in [views.0, views.1] {

@@ -1,4 +1,9 @@
-//! Takes out of some edits the parts that have to wait.
+//! Splits edits into a part that is applied now and a part that is held. `Gate::hold` uses this when edits would expose
+//! something and nobody can be asked.
+//!
+//! As little as possible is held. For example, a changed file brings four stars and a new caption to a photo in a
+//! shared album. The stars are applied, because visitors do not see them, and only the caption waits. So the gate goes
+//! through the [`Step`]s, each of which holds more than the one before, and stops once the rest exposes nothing.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,50 +20,56 @@ use super::exposure::{Exposure, Kind};
 use crate::error::Result;
 use crate::payload::{PHOTOS_PER_PAYLOAD, edit_context};
 
-/// How much is taken out. The next step follows if the rest still exposes something.
+/// How much of the edits is held. The next step follows only if the rest still exposes something.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Step {
-    /// What visitors are sent, and what lets them see a photo. Stars and tags are still applied.
-    Telling,
-    /// All that changes an exposed photo, because a search can ask for any of it.
+    /// Holds the values that visitors get, such as captions, and the changes that let them see a photo, such as adding
+    /// it to a shared album. Stars and tags are still applied.
+    Visible,
+    /// Holds nearly every change of an exposed photo, because the search of a smart album can match any value.
     Whole,
-    /// The edits that name no photo, such as an undo or the merging of two albums.
+    /// Holds the edits that name no photo, such as an undo or the merging of two albums.
     Unnamed,
-    /// The photo is hidden, and showing it waits. That is for what must not wait: a new photo needs its record, and one
-    /// that stayed in the trash could be purged.
+    /// Hides the photo, and holds the edit that shows it again. This is the last resort for edits that cannot wait: a
+    /// new photo needs its record, and a photo that stayed in the trash could be purged.
     Hiding,
 }
 
 impl Step {
-    pub(super) const ALL: [Self; 4] = [Self::Telling, Self::Whole, Self::Unnamed, Self::Hiding];
+    pub(super) const ALL: [Self; 4] = [Self::Visible, Self::Whole, Self::Unnamed, Self::Hiding];
 }
 
-/// Edits, and what was taken out of them so far.
-pub(super) struct Holding {
-    /// Those that were given, and then further ones. One of which all waits is empty.
+/// The edits of one call of the gate, split into what is applied and what is held so far.
+pub(super) struct EditSplitter {
+    /// The payloads to apply: first one for each given edit, and then further edits. A payload is empty if the whole
+    /// edit is held.
     applied: Vec<Bytes>,
+    /// The number of given edits.
     given: usize,
     held: Vec<(LibraryEdit, EditContext, Reason)>,
+    /// What the given edits exposed before anything was held.
     exposed: Vec<Exposure>,
 }
 
-/// Why an edit waits.
+/// Why an edit is held.
 #[derive(Default)]
 struct Reason {
+    /// The albums whose links would send more.
     albums: BTreeSet<String>,
+    /// Whether the edit would show a hidden photo again.
     unhides: bool,
 }
 
-/// The exposures by the files whose edits can be their reason.
-struct Exposed<'a>(BTreeMap<FileHash, Vec<&'a Exposure>>);
+/// The exposures, looked up by each file whose edits can have caused them.
+struct ExposuresByFile<'a>(BTreeMap<FileHash, Vec<&'a Exposure>>);
 
-/// What becomes of an edit that is divided.
-struct Parts {
+/// An edit that was split into the edits to apply now and the edit to hold.
+struct SplitEdit {
     now: Vec<LibraryEdit>,
     held: LibraryEdit,
 }
 
-impl Holding {
+impl EditSplitter {
     pub(super) fn new(payloads: Vec<Bytes>, exposed: Vec<Exposure>) -> Self {
         Self {
             given: payloads.len(),
@@ -72,14 +83,15 @@ impl Holding {
         self.applied.clone()
     }
 
-    /// Takes out what a step does, for what is still exposed between two views. Returns whether that was anything.
+    /// Holds what `step` takes out of the edits that cause `exposures`. Returns whether the applied edits have changed,
+    /// so that they need another trial.
     pub(super) fn take(
         &mut self,
         step: Step,
         exposures: &[Exposure],
         (before, after): (&View, &View),
     ) -> Result<bool> {
-        let exposed = Exposed::new(exposures);
+        let exposed = ExposuresByFile::new(exposures);
         let count = self.held.len();
         if step == Step::Hiding {
             self.hide(exposures, &exposed, after)?;
@@ -89,9 +101,10 @@ impl Holding {
             let Ok(read) = LibraryEdit::decode_with(&self.applied[at]) else {
                 continue;
             };
-            let Some(Parts { now, held }) = divide(read.edit, step, &exposed, before)? else {
+            let Some(SplitEdit { now, held }) = divide(read.edit, step, &exposed, before)? else {
                 continue;
             };
+            // One edit can become several. The first keeps its position, so that the other given edits keep theirs.
             let mut now = now.iter().map(|edit| edit.encode_on(read.context));
             self.applied[at] = now.next().unwrap_or_default();
             self.applied.extend(now);
@@ -101,7 +114,13 @@ impl Holding {
         Ok(self.held.len() > count)
     }
 
-    fn hide(&mut self, exposures: &[Exposure], exposed: &Exposed<'_>, after: &View) -> Result<()> {
+    /// Carries out [`Step::Hiding`] for all files of the exposed photos.
+    fn hide(
+        &mut self,
+        exposures: &[Exposure],
+        exposed: &ExposuresByFile<'_>,
+        after: &View,
+    ) -> Result<()> {
         let mut files = BTreeSet::new();
         for exposure in exposures {
             files.extend(after.files_of_photo(&exposure.photo)?);
@@ -121,7 +140,13 @@ impl Holding {
         Ok(())
     }
 
+    /// Returns the edits to write, including a record of each held change. `is_adopted` says whether the edits come
+    /// from an outsider.
     pub(super) fn finish(mut self, here: DeviceId, is_adopted: bool) -> Passed {
+        debug_assert!(
+            self.applied.len() >= self.given,
+            "each given edit keeps its position"
+        );
         let mut more = self.applied.split_off(self.given);
         more.retain(|payload| !payload.is_empty());
         let records = self.held.into_iter();
@@ -134,8 +159,10 @@ impl Holding {
     }
 }
 
-/// The records that let whole edits of another branch wait for a person.
+/// Holds edits of another branch as a whole. Returns a record for each edit, or an empty payload if the edit cannot be
+/// decoded.
 pub(super) fn hold_all(here: DeviceId, payloads: Vec<Bytes>) -> Vec<Bytes> {
+    // A held change with `unhides` is never applied automatically.
     let for_person = || Reason {
         unhides: true,
         ..Reason::default()
@@ -147,7 +174,9 @@ pub(super) fn hold_all(here: DeviceId, payloads: Vec<Bytes>) -> Vec<Bytes> {
     payloads.into_iter().map(hold).collect()
 }
 
-/// The edits that replace each held change of which less is left `after` some edits than `before`.
+/// The edits that bring the records of held changes up to date after other edits have taken back parts of them. Each
+/// held change that differs between `before` and `after` is marked as answered, and its rest is held again under a new
+/// id.
 pub(super) fn renewed(before: Vec<Held>, after: Vec<Held>) -> Vec<Bytes> {
     let mut left = BTreeMap::from_iter(after.into_iter().map(|held| (held.change.id, held.edits)));
     let mut edits = Vec::new();
@@ -171,6 +200,7 @@ pub(super) fn renewed(before: Vec<Held>, after: Vec<Held>) -> Vec<Bytes> {
         .collect()
 }
 
+/// Encodes the edit that records a held change in the ledger.
 fn record(
     (edit, context, reason): (LibraryEdit, EditContext, Reason),
     holder: DeviceId,
@@ -187,7 +217,7 @@ fn record(
     LibraryEdit::Held(Box::new(change)).encode_on(context)
 }
 
-impl<'a> Exposed<'a> {
+impl<'a> ExposuresByFile<'a> {
     fn new(exposures: &'a [Exposure]) -> Self {
         let mut by_file = BTreeMap::<_, Vec<_>>::new();
         for exposure in exposures {
@@ -202,7 +232,7 @@ impl<'a> Exposed<'a> {
         self.0.contains_key(id)
     }
 
-    /// Why an edit of these files waits. One that names none may be the reason for all that is exposed.
+    /// Why an edit of these files is held. An edit that names no file may have caused any of the exposures.
     fn reason(&self, files: &[FileHash]) -> Reason {
         let exposures = match files {
             [] => Vec::from_iter(self.0.values()),
@@ -220,41 +250,42 @@ impl<'a> Exposed<'a> {
     }
 }
 
-/// `None` if the step takes nothing out of this edit.
+/// Splits one edit as `step` demands. `None` if the step holds nothing of this edit.
 fn divide(
     edit: LibraryEdit,
     step: Step,
-    exposed: &Exposed<'_>,
+    exposed: &ExposuresByFile<'_>,
     view: &View,
-) -> Result<Option<Parts>> {
+) -> Result<Option<SplitEdit>> {
     if step == Step::Unnamed {
         return Ok(divide_unnamed(edit));
     }
+    // An edit can name many files. Only its effect on the exposed files is held.
     let files = edit.changed_files().iter();
-    let (own, others): (Vec<_>, Vec<_>) = files.partition(|id| exposed.has(id));
-    if own.is_empty() {
+    let (exposed_files, other_files): (Vec<_>, Vec<_>) = files.partition(|id| exposed.has(id));
+    if exposed_files.is_empty() {
         return Ok(None);
     }
-    let albums = exposed.reason(&own).albums;
+    let albums = exposed.reason(&exposed_files).albums;
     let parts = match edit.clone() {
         LibraryEdit::PhotoAdded(photo) => return divide_added(*photo, step, &albums, view),
         LibraryEdit::FileChanged(mut change) => {
             let held = divide_file_change(&mut change, step);
             let now = vec![LibraryEdit::FileChanged(change)];
-            return Ok(held.map(|held| Parts { now, held }));
+            return Ok(held.map(|held| SplitEdit { now, held }));
         }
         LibraryEdit::Change { change, .. } | LibraryEdit::Found { change, .. } => {
             let (now, held) = divide_change(change, step, &albums);
-            let with = |change| with_files(&edit, own.clone(), Some(change));
+            let with = |change| with_files(&edit, exposed_files.clone(), Some(change));
             with(held).map(|held| (with(now), held))
         }
         LibraryEdit::FilesMoved(_) | LibraryEdit::FoundIn { .. } => {
-            with_files(&edit, own, None).map(|held| (None, held))
+            with_files(&edit, exposed_files, None).map(|held| (None, held))
         }
         _ => None,
     };
-    Ok(parts.map(|(now, held)| Parts {
-        now: with_files(&edit, others, None)
+    Ok(parts.map(|(now, held)| SplitEdit {
+        now: with_files(&edit, other_files, None)
             .into_iter()
             .chain(now)
             .collect(),
@@ -262,7 +293,8 @@ fn divide(
     }))
 }
 
-/// The same edit for other files, and perhaps with another change. `None` if it would do nothing.
+/// A copy of `edit` for the files `photos`, with the change `other` if that is given. `None` if the copy would do
+/// nothing, or if this kind of edit cannot be split.
 fn with_files(
     edit: &LibraryEdit,
     photos: Vec<FileHash>,
@@ -293,7 +325,8 @@ fn with_files(
     })
 }
 
-/// The part of a change that is applied, and the one that waits. What takes a photo out of sight never waits.
+/// Splits a change into the part that is applied and the part that is held. Hiding a photo, trashing it and removing it
+/// from albums are never held. Neither is taking it out of the trash, where it could be purged meanwhile.
 fn divide_change(
     mut change: PhotoChange,
     step: Step,
@@ -321,17 +354,19 @@ fn divide_change(
     (change, held)
 }
 
+/// Removes the `shared` albums from `own`, and returns them.
 fn take_shared(own: &mut Vec<String>, shared: &BTreeSet<String>) -> Vec<String> {
     own.extract_if(.., |album| shared.contains(album)).collect()
 }
 
-/// A file always gets its record. Its shared albums can wait, and so can what a new version changes.
+/// Splits the edit that adds a file. The file always gets its record at once. Only its shared albums can be held, or,
+/// for a new version, what that version changes.
 fn divide_added(
     mut photo: PhotoAdded,
     step: Step,
     albums: &BTreeSet<String>,
     view: &View,
-) -> Result<Option<Parts>> {
+) -> Result<Option<SplitEdit>> {
     let held = if let Some(change) = &mut photo.change {
         let held = divide_file_change(change, step);
         if let Some(earlier) = view.photo(&change.earlier)? {
@@ -347,10 +382,14 @@ fn divide_added(
         (!change.add_albums.is_empty()).then_some(LibraryEdit::Change { photos, change })
     };
     let now = vec![LibraryEdit::PhotoAdded(Box::new(photo))];
-    Ok(held.map(|held| Parts { now, held }))
+    Ok(held.map(|held| SplitEdit { now, held }))
 }
 
-/// Returns the edit that waits. The ledger keeps what the file says now, so a value waits by being no difference.
+/// Rewrites `change` to the part that is applied now, and returns the edit that is held.
+///
+/// A `FileChange` applies the difference between its `before` and `after`, and `after` must remain what the file
+/// contains now. So a value is held by making `before` equal to `after` for it. The held edit gets the true `before` of
+/// that value.
 fn divide_file_change(change: &mut FileChange, step: Step) -> Option<LibraryEdit> {
     let mut held = FileChange {
         sidecar: Vec::new(),
@@ -360,7 +399,7 @@ fn divide_file_change(change: &mut FileChange, step: Step) -> Option<LibraryEdit
         let was_withheld = std::mem::replace(&mut change.is_withheld, true);
         return (!was_withheld).then(|| LibraryEdit::FileChanged(Box::new(held)));
     }
-    // Only the whole change can hold a picture.
+    // A new picture is held only by `Step::Whole`.
     held.edit = None;
     let FileChange { before, after, .. } = change;
     held.before = after.clone();
@@ -382,22 +421,24 @@ fn divide_file_change(change: &mut FileChange, step: Step) -> Option<LibraryEdit
     (held.difference() != PhotoChange::default()).then(|| LibraryEdit::FileChanged(Box::new(held)))
 }
 
-fn divide_unnamed(edit: LibraryEdit) -> Option<Parts> {
+/// Carries out [`Step::Unnamed`] for one edit.
+fn divide_unnamed(edit: LibraryEdit) -> Option<SplitEdit> {
     match edit {
-        LibraryEdit::Undo(_) | LibraryEdit::LabelMoved(_) => Some(Parts {
+        LibraryEdit::Undo(_) | LibraryEdit::LabelMoved(_) => Some(SplitEdit {
             now: Vec::new(),
             held: edit,
         }),
-        // A revocation in the same edit must not wait.
+        // Only the new searches of albums are held. The same edit may revoke a link, and that must not wait.
         LibraryEdit::Settings(mut change) => {
-            let is_search = |one: &mut (_, _)| matches!(one.1, AlbumSetting::Search(Some(_)));
+            let is_search =
+                |setting: &mut (_, _)| matches!(setting.1, AlbumSetting::Search(Some(_)));
             let held = SettingsChange {
                 albums: change.albums.extract_if(.., is_search).collect(),
                 ..SettingsChange::default()
             };
             let now =
                 (change != SettingsChange::default()).then_some(LibraryEdit::Settings(change));
-            (!held.albums.is_empty()).then(|| Parts {
+            (!held.albums.is_empty()).then(|| SplitEdit {
                 now: Vec::from_iter(now),
                 held: LibraryEdit::Settings(held),
             })

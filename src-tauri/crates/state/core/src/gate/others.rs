@@ -1,4 +1,10 @@
-//! The gate for the work of other devices: batches from another branch, and pending ones from a stolen device.
+//! The gate's checks for edits that this device did not make. The pending edits of a trusted device need no check,
+//! because that device has asked its own gate. Two sources cannot be relied on:
+//!
+//! - Another branch of the ledger did not know this branch's links. [`Gate::adopt`] holds whatever its edits would
+//!   expose here.
+//! - A stolen device may be used by a thief, who could add private photos to a shared album. [`Gate::may_carry`]
+//!   refuses a pending batch of that device if it would expose anything.
 
 use std::collections::BTreeSet;
 
@@ -10,7 +16,8 @@ use super::{Cause, Gate, Passed, holding};
 use crate::error::Result;
 
 impl Gate {
-    /// Decides about the copy of a batch from another branch. Later batches are judged on top of what is applied of it.
+    /// Decides about the edits of one batch from another branch, and returns what to write. The gate's view advances,
+    /// so that later batches are checked on top of the applied part.
     ///
     /// # Errors
     /// The catalogue cannot be read.
@@ -21,16 +28,18 @@ impl Gate {
         let is_about_held = self.is_about_held(&payloads)?;
         let (mut passed, after) = self.hold(&Cause::Outsider, source, payloads).await?;
         if is_about_held {
-            // The ledger puts the records of a branch after all its edits, so it cannot tell what was taken back.
+            // The ledger gets the records of held changes only after all edits of the branch, so the catalogue cannot
+            // tell that a later edit has taken a held change back. Record that explicitly.
             let adopted = |view: &View| view.held(|change| change.is_adopted);
             passed
                 .more
                 .extend(holding::renewed(adopted(&self.view)?, adopted(&after)?));
         }
+        // Later batches must see the new held changes too, in order to take them back.
         let mut records = passed.more.clone();
-        records.retain(|one| {
+        records.retain(|payload| {
             matches!(
-                LibraryEdit::decode(one),
+                LibraryEdit::decode(payload),
                 Ok(LibraryEdit::Held(_) | LibraryEdit::Answered(_))
             )
         });
@@ -42,11 +51,11 @@ impl Gate {
                 .0
         };
         let held_files = self.held_files.get_or_insert_default();
-        held_files.extend(passed.held.iter().flat_map(|one| &one.files));
+        held_files.extend(passed.held.iter().flat_map(|exposure| &exposure.files));
         Ok(passed)
     }
 
-    /// Whether edits may take back something that is held.
+    /// Whether the edits may take back a part of a held change: they contain an undo, or change one of its files.
     fn is_about_held(&mut self, payloads: &[Bytes]) -> Result<bool> {
         let files = match &mut self.held_files {
             Some(files) => files,
@@ -63,26 +72,28 @@ impl Gate {
         };
         let mut edits = payloads
             .iter()
-            .filter_map(|one| LibraryEdit::decode(one).ok());
+            .filter_map(|payload| LibraryEdit::decode(payload).ok());
         Ok(edits.any(|edit| {
             matches!(edit, LibraryEdit::Undo(_))
                 || edit.changed_files().iter().any(|id| files.contains(id))
         }))
     }
 
-    /// The records that let all these edits of another branch wait for a person. Version 0.4 has adopted a batch
-    /// without the part that waits, and has kept that part outside the ledger.
+    /// Returns the records that hold all these edits of another branch until a person answers.
+    ///
+    /// This is for batches that version 0.4 has adopted. It left out the part that had to wait, and kept that part
+    /// outside the ledger.
     pub fn hold_all(&self, payloads: Vec<Bytes>) -> Vec<Bytes> {
         holding::hold_all(self.here, payloads)
     }
 
-    /// Whether this device may take a pending batch of another one. A trusted device has asked its own gate. A signed
-    /// batch cannot be divided, so that of a stolen device stays where it is if any of it would be held.
+    /// Whether this device may take a pending batch of another device. A batch of a trusted device always passes. A
+    /// signed batch cannot be split, so a batch of a stolen device is refused if any part of it would be held.
     pub(crate) async fn may_carry(&mut self, batch: &Batch) -> Result<bool> {
         let signer = batch.author.device;
         let standings = self.view.standings()?;
         if signer == self.here || standings.theft_of(signer).is_none() {
-            if self.expects_thief {
+            if self.expects_stolen_device {
                 self.view = self
                     .view
                     .after(&Source::of(Summary::of(batch)), &payloads_of(batch))?
@@ -91,7 +102,8 @@ impl Gate {
             return Ok(true);
         }
         let payloads = payloads_of(batch);
-        // A thief who answers with a report must not switch off the tokens and links of the PC that has reported them.
+        // A thief may report the family's PC as stolen in return. That must not switch off the tokens and links of the
+        // PC that has reported the theft.
         if standings.has(self.here, signer, true) && payloads.iter().any(is_report) {
             return Ok(false);
         }
@@ -100,7 +112,7 @@ impl Gate {
         }
         let source = Source::of(Summary::of(batch));
         let (exposed, after) = self
-            .objections(&Cause::Outsider, &source, &payloads)
+            .forbidden_exposures(&Cause::Outsider, &source, &payloads)
             .await?;
         if exposed.is_empty() {
             self.view = after;
@@ -108,18 +120,20 @@ impl Gate {
         Ok(exposed.is_empty())
     }
 
-    /// Notes whose batches will come. For example, a restored PC gets both the family's hiding of a photo and the
-    /// thief's unhiding, and has to judge the second on top of the first.
-    pub(crate) fn expect(&mut self, devices: &BTreeSet<DeviceId>) -> Result<()> {
+    /// Announces whose batches will be checked. If one of these devices is stolen, the batches of trusted devices are
+    /// applied to the view too. For example, a restored PC gets both the family's hiding of a photo and the thief's
+    /// unhiding, and has to check the unhiding on top of the hiding.
+    pub(crate) fn expect_batches_of(&mut self, devices: &BTreeSet<DeviceId>) -> Result<()> {
         let standings = self.view.standings()?;
-        self.expects_thief = devices
+        self.expects_stolen_device = devices
             .iter()
             .any(|device| standings.theft_of(*device).is_some());
         Ok(())
     }
 
-    /// Judges further batches as if the reports in this one were in the ledger already.
-    pub(crate) fn hear_reports(&mut self, batch: &Batch) -> Result<()> {
+    /// Applies the reports of thefts and removals in `batch` to the view, so that further batches are checked as if the
+    /// ledger had these reports already. Reports by a device that this device has reported as stolen are ignored.
+    pub(crate) fn apply_reports(&mut self, batch: &Batch) -> Result<()> {
         let signer = batch.author.device;
         let mut reports = payloads_of(batch);
         reports.retain(is_report);
@@ -130,7 +144,8 @@ impl Gate {
     }
 }
 
-/// The edits of a batch. Those that are not the library's are empty, so that the others keep their numbers.
+/// The edits of a batch. The ledger's own entries become empty payloads, so that the library's edits keep their
+/// numbers.
 fn payloads_of(batch: &Batch) -> Vec<Bytes> {
     let bytes = |payload: &Payload| match payload {
         Payload::Opaque(bytes) => bytes.clone(),

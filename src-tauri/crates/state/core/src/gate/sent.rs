@@ -1,4 +1,7 @@
-//! What a link sends: which photos, and which version of a file.
+//! Defines what a link sends to its visitors: which photos of an album, and which version of each file.
+//!
+//! The gate uses these rules to compare two views, and the code that serves a link uses the same rules to answer
+//! visitors. If the two differed, a link could send something that the gate has never checked.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
@@ -9,7 +12,7 @@ use kinfolio_environment::threads::block_in_place;
 use crate::error::Result;
 use crate::reading::query::{self, Searcher};
 
-/// Records that are in memory at a time.
+/// The most records that are in memory at a time.
 pub(super) const PHOTOS_PER_STEP: usize = 2_000;
 
 /// Whether the links of an album show a photo that is in it. Documents and other files are not shared.
@@ -17,8 +20,8 @@ pub fn is_shown(photo: &PhotoFile) -> bool {
     !photo.trashed && photo.is_current() && !photo.hidden && photo.metadata.kind != Kind::File
 }
 
-/// For each album, those of the photos that its links show in a view. If the index cannot tell, a search is taken to
-/// find the `doubtful` ones.
+/// For each album, returns those of `photos` that its links show in `view`. If a smart album's search cannot be run, it
+/// is assumed to find the `doubtful` photos.
 pub(super) async fn among(
     searcher: Option<&Searcher>,
     view: &View,
@@ -30,6 +33,7 @@ pub(super) async fn among(
     let mut all = vec![HashSet::new(); albums.len()];
     block_in_place(|| {
         for photo in photos.iter().filter(|photo| is_shown(photo)) {
+            // A part, such as the video of a Live Photo, is not shown on its own. But its albums count for its photo.
             if view.is_part(&photo.id)? {
                 continue;
             }
@@ -38,13 +42,14 @@ pub(super) async fn among(
                 let is_added = parts
                     .iter()
                     .chain([photo])
-                    .any(|one| one.albums.contains(name));
+                    .any(|file| file.albums.contains(name));
                 members.extend(is_added.then_some(photo.id));
             }
             shown.push(photo.clone());
         }
         Result::<()>::Ok(())
     })?;
+    // Smart albums also show what their searches find.
     let smart = albums.iter().zip(&mut all);
     let smart = smart.filter_map(|((name, album), all)| Some((name, album.search.as_ref()?, all)));
     let smart = Vec::from_iter(smart);
@@ -74,8 +79,8 @@ pub(super) async fn among(
     Ok(all)
 }
 
-/// Those of a smart album's photos that its links do not show yet, because only a later change of place names brought
-/// them in.
+/// Returns those of a smart album's `found` photos that its links do not show yet, because they match only since a
+/// place got another name. A person has not agreed to share these photos.
 ///
 /// "Later" is the order of the ledger, so a photo that a PC imported while it was away counts from when the devices
 /// meet. What a version before 0.3 showed is computed from its towns in today's data. A few of them are gone, so a link
@@ -100,10 +105,10 @@ pub async fn waiting(
     let Some(consent) = consent.filter(|consent| depends_on_names && !consent.is_complete()) else {
         return Ok(waiting);
     };
-    for some in found.chunks(PHOTOS_PER_STEP) {
+    for chunk in found.chunks(PHOTOS_PER_STEP) {
         let mut doubtful = BTreeMap::<_, Vec<_>>::new();
         block_in_place(|| {
-            for photo in view.photos(some)? {
+            for photo in view.photos(chunk)? {
                 if !photo.albums.contains(album)
                     && let Some((naming, photo)) =
                         consent.as_agreed(view, photo, parsed.excludes_by_name())?
@@ -113,6 +118,7 @@ pub async fn waiting(
             }
             Result::<()>::Ok(())
         })?;
+        // Run the search again with the names that were agreed to. A photo that it still finds need not wait.
         for (naming, photos) in doubtful {
             waiting.extend(photos.iter().map(|photo| photo.id));
             for id in query::matching(searcher, view, &[search], &photos, naming)
@@ -126,8 +132,9 @@ pub async fn waiting(
     Ok(waiting)
 }
 
-/// Those of a smart album's photos that its links do not show yet, because recognition may still find what the search
-/// leaves out. For example, a new photo of Anna matches `-person:anna` until its faces are analysed.
+/// Returns those of a smart album's `found` photos that its links do not show yet, because recognition may still find
+/// something that the search excludes. For example, a new photo of Anna matches `-person:anna` until its faces are
+/// analysed.
 ///
 /// [`among`] counts these photos as shown, because they appear later without another change that the gate could hold.
 ///
@@ -141,9 +148,9 @@ pub fn unanalysed(
 ) -> Result<HashSet<FileHash>> {
     let mut unanalysed = HashSet::new();
     for kind in query::parse(searcher, search)?.excludes_by() {
-        let open = searcher.findings.unanalysed(view, kind, found)?;
-        for some in open.chunks(PHOTOS_PER_STEP) {
-            let only_found = view.photos(some)?.into_iter();
+        let not_analysed = searcher.findings.unanalysed(view, kind, found)?;
+        for chunk in not_analysed.chunks(PHOTOS_PER_STEP) {
+            let only_found = view.photos(chunk)?.into_iter();
             let only_found = only_found.filter(|photo| !photo.albums.contains(album));
             unanalysed.extend(only_found.map(|photo| photo.id));
         }
@@ -151,13 +158,14 @@ pub fn unanalysed(
     Ok(unanalysed)
 }
 
-/// The version of a photo that a link sends as its original: the latest one into which no other program has written a
-/// caption, title, position or name that the photo lacks. So the link sends what it sent before while a change is
-/// held, and also after that was discarded.
+/// The version of a photo that a link sends as its original. That is the latest version into which no other program has
+/// written a caption, title, position or name that the photo lacks. So the link keeps sending the earlier file while a
+/// change is held, and also after the change was discarded.
 ///
-/// `None` if that is an earlier version with such a value. For example, the family has removed the position from a file
-/// before it shared the photo, and a later caption must not make the link send the first version. For the same reason
-/// a link never sends a version from before a crop.
+/// Returns `None` if that earlier version must not be sent either, because it has another picture or a value that the
+/// photo lacks. For example, the family has removed the position from a file before it shared the photo, and a later
+/// caption must not make the link send the first version. For the same reason a link never sends a version from before
+/// a crop.
 ///
 /// # Errors
 /// The catalogue cannot be read.
@@ -171,12 +179,13 @@ pub fn version(view: &View, photo: &PhotoFile) -> Result<Option<FileHash>> {
     };
     files.push(shown);
     let values = |file: &PhotoAdded| file.metadata.contents.clone().unwrap_or_default().values;
+    // Go through the versions from the first to the shown one, and remember the latest that may be sent.
     let mut agreed = &files[0];
     // A value that the photo lacks is harmless only if each version since the agreed one has had it.
     let mut earlier = values(agreed);
     for file in &files[1..] {
         let own = values(file);
-        // The values are from the sidecar then, and the file itself can have others.
+        // With a sidecar, the recorded values are the sidecar's. The file itself may contain other values.
         if !own.has_sidecar && has_only_values_of(&own, photo, &earlier) {
             (earlier, agreed) = (own, file);
         } else {
@@ -188,7 +197,7 @@ pub fn version(view: &View, photo: &PhotoFile) -> Result<Option<FileHash>> {
     Ok((agreed.id == photo.id || is_harmless).then_some(agreed.id))
 }
 
-/// Whether each caption, title, position and name in a file is that of the photo, or was in an `earlier` file.
+/// Whether each caption, title, position and name in `file` is also in the photo's record or in the `earlier` file.
 fn has_only_values_of(file: &FileValues, photo: &PhotoFile, earlier: &FileValues) -> bool {
     let is_known = |text: &String, known: [&String; 2]| text.is_empty() || known.contains(&text);
     let is_named = |name| photo.people.contains(name) || earlier.people.contains(name);

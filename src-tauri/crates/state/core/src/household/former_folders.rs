@@ -1,8 +1,13 @@
-//! The folders in place of devices that were lost or removed, until a person has said where each is now.
+//! Reconstructs the folders in place of lost or removed devices, so that a person can be asked where each folder is
+//! now.
 //!
-//! The ledger has their folders, and for each photo its name and the folders that it is listed in. Together these say
-//! which file was at which path. A device with a version before 0.5 has recorded no folders, so its folders are taken
-//! from the photos alone.
+//! For example, a PC dies, and the family restores on a new PC and connects the old photo disk. Without the question,
+//! the new PC would download a second copy of every photo on that disk, and would not add the new photos that arrive
+//! there. So [`held_back`] keeps these originals from being downloaded until a person has answered.
+//!
+//! The list of the files' paths was lost with the device. But the ledger has the device's folders, and for each photo
+//! its file name and the folders that it is listed in, and together these give the paths. A version before 0.5 has
+//! recorded no folders, so the folders of such a device are derived from the photos alone.
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 use std::path::{Path, PathBuf};
@@ -28,19 +33,20 @@ pub struct RecordedFolder {
     pub device: DeviceId,
     /// The folder. Only its id and name are known if the device has not recorded it.
     pub record: FolderRecord,
-    /// Its files.
+    /// The files that were in the folder.
     pub files: Vec<Sought>,
 }
 
-/// The last result, because it takes a look at each photo.
+/// The last result of `of_former_devices`, which is expensive because it reads the record of each photo.
 #[derive(Default)]
-pub(crate) struct Cache(Mutex<Option<(Subject, Arc<[RecordedFolder]>)>>);
+pub(crate) struct Cache(Mutex<Option<(CacheKey, Arc<[RecordedFolder]>)>>);
 
-/// What the result depends on: the records, and the number of originals in place on each former device.
-type Subject = (FolderLog, Vec<(DeviceId, usize)>);
+/// What the cached result depends on: the folders in the ledger, and the number of originals in place on each former
+/// device.
+type CacheKey = (FolderLog, Vec<(DeviceId, usize)>);
 
 impl RecordedFolder {
-    /// The question where it is now.
+    /// The folder in the form that the answers of `InPlace` take, such as `plan_choice` and `give_up`.
     pub fn asked(&self) -> Asked {
         Asked::of_other_device(
             Folder::of_record(&self.record, Some(self.device)),
@@ -49,40 +55,43 @@ impl RecordedFolder {
     }
 }
 
-/// The folders that nobody has answered for, each with the files that this device does not have in place. It blocks.
+/// The folders of former devices about which no person has answered yet, each with the files that this device does not
+/// have in place. It blocks.
 ///
 /// # Errors
 /// The catalogue cannot be read.
 pub fn unanswered(core: &Core) -> Result<Vec<RecordedFolder>> {
     let in_place = &core.stores().in_place;
     let own = in_place.folders();
-    let mut open = Vec::new();
+    let mut unanswered = Vec::new();
     for folder in of_former_devices(core)?.iter() {
-        // A followed folder needs its own answer, also if all its photos were copied to a folder that is here.
-        // Importing it again is an answer.
-        let again = own.iter().map(|status| &status.folder);
-        let again = again.filter(|one| one.name == folder.record.name && one.taken_from.is_none());
-        let again = Vec::from_iter(again.map(|one| one.id));
+        // A followed folder needs its own answer even if all its photos are in some other folder here, because new
+        // photos may arrive in it. Importing a folder of the same name again counts as that answer.
+        let reimported = own.iter().map(|status| &status.folder);
+        let reimported = reimported
+            .filter(|listed| listed.name == folder.record.name && listed.taken_from.is_none());
+        let reimported = Vec::from_iter(reimported.map(|listed| listed.id));
         let is_here = |id: &FileHash| match folder.record.following {
             Some(_) => in_place
                 .files_of(id)
                 .iter()
-                .any(|file| again.contains(&file.folder())),
+                .any(|file| reimported.contains(&file.folder())),
             None => in_place.contains(id),
         };
         let files = folder.files.iter().filter(|file| !is_here(&file.id));
         let files = Vec::from_iter(files.cloned());
         let awaits_new_photos = folder.files.is_empty() && folder.record.following.is_some();
+        // Each answer puts the folder on this device's list under its old id.
         if in_place.folder(folder.record.id).is_none() && (awaits_new_photos || !files.is_empty()) {
             let record = folder.record.clone();
-            open.push(RecordedFolder {
+            unanswered.push(RecordedFolder {
                 device: folder.device,
                 record,
                 files,
             });
         }
     }
-    Ok(open)
+    Ok(unanswered)
 }
 
 /// The originals that this device does not download before a person has answered. It blocks.
@@ -103,9 +112,10 @@ pub fn held_back(core: &Core) -> Result<HashSet<FileHash>> {
 pub fn is_former(core: &Core, device: DeviceId) -> bool {
     let members = core.node().status().members;
     device != core.device()
-        && (core.node().is_restored() || members.iter().all(|one| one.id != device))
+        && (core.node().is_restored() || members.iter().all(|member| member.id != device))
 }
 
+/// All folders of former devices that were not given up, each with its files. The result is cached.
 fn of_former_devices(core: &Core) -> Result<Arc<[RecordedFolder]>> {
     let may_answer = core.belongs() || core.node().is_restored();
     if !may_answer || core.copies().known_backup.restore_mode() == Some(RestoreMode::LookOnly) {
@@ -116,10 +126,11 @@ fn of_former_devices(core: &Core) -> Result<Arc<[RecordedFolder]>> {
     let mut records = BTreeMap::<DeviceId, Vec<FolderRecord>>::new();
     for (device, record) in log
         .folders()
-        .filter(|(_, one)| one.state != FolderState::GivenUp)
+        .filter(|(_, record)| record.state != FolderState::GivenUp)
     {
         records.entry(device).or_default().push(record.clone());
     }
+    // A device with a version before 0.5 has files in place, but no records of folders.
     for device in view.devices_without_copies()? {
         if !log.knows(device) {
             records.entry(device).or_default();
@@ -131,49 +142,57 @@ fn of_former_devices(core: &Core) -> Result<Arc<[RecordedFolder]>> {
         originals.push((*device, view.in_place(*device)?));
     }
     let counts = originals.iter().map(|(device, ids)| (*device, ids.len()));
-    let subject = (log.clone(), counts.collect());
+    let key = (log.clone(), counts.collect());
     let mut cache = core.inner.former_folders.0.lock();
-    if let Some((_, folders)) = cache.as_ref().filter(|(before, _)| *before == subject) {
+    if let Some((_, folders)) = cache.as_ref().filter(|(before, _)| *before == key) {
         return Ok(folders.clone());
     }
     let mut folders = Vec::new();
     for (device, ids) in originals {
-        // The photos of a folder that was answered for must not be asked for again, as if they had none.
+        // `sort_into_folders` invents a folder for photos that fit none of this device's records. That must not bring
+        // back the question about a folder that was given up or that another device has taken over.
         let answered = log
             .folders()
-            .filter(|(one, record)| *one != device || record.state == FolderState::GivenUp);
+            .filter(|(owner, record)| *owner != device || record.state == FolderState::GivenUp);
         let answered = HashSet::<_>::from_iter(answered.map(|(_, record)| &record.name));
         let mut found = sort_into_folders(&view, device, &records[&device], &ids)?;
-        found.retain(|one| {
-            records[&device].contains(&one.record)
+        found.retain(|folder| {
+            records[&device].contains(&folder.record)
                 || !log.knows(device)
-                || !answered.contains(&one.record.name)
+                || !answered.contains(&folder.record.name)
         });
-        // An older version has not recorded whether it followed a folder. The app does so unless somebody says no.
+        // An older version has not recorded whether it followed a folder. Assume that it did, which is the app's
+        // default.
         for folder in found
             .iter_mut()
-            .filter(|one| !log.knows(device) && !one.record.name.is_empty())
+            .filter(|folder| !log.knows(device) && !folder.record.name.is_empty())
         {
             folder.record.following = Some(Following::default());
         }
         folders.extend(without_superseded(found));
     }
-    Ok(cache.insert((subject, folders.into())).1.clone())
+    Ok(cache.insert((key, folders.into())).1.clone())
 }
 
-/// Nobody is asked for the empty folder that a move has left behind, or for the old disk beside the larger one.
+/// Removes from each folder that has a successor the files that a current folder has too, and drops the folder if none
+/// are left. So nobody is asked for the empty folder that a move has left behind, or for an old disk that was copied to
+/// a larger disk.
 fn without_superseded(mut folders: Vec<RecordedFolder>) -> Vec<RecordedFolder> {
-    let current = folders.iter().filter(|one| !one.record.has_successor);
-    let elsewhere = HashSet::<_>::from_iter(current.flat_map(|one| &one.files).map(|file| file.id));
-    for folder in folders.iter_mut().filter(|one| one.record.has_successor) {
+    let current = folders.iter().filter(|folder| !folder.record.has_successor);
+    let elsewhere =
+        HashSet::<_>::from_iter(current.flat_map(|folder| &folder.files).map(|file| file.id));
+    for folder in folders
+        .iter_mut()
+        .filter(|folder| folder.record.has_successor)
+    {
         folder.files.retain(|file| !elsewhere.contains(&file.id));
     }
-    folders.retain(|one| !one.record.has_successor || !one.files.is_empty());
+    folders.retain(|folder| !folder.record.has_successor || !folder.files.is_empty());
     folders
 }
 
-/// Says where in these folders of a device its originals were. Photos that are listed in none of them get further
-/// folders, by the first name of their own.
+/// Works out at which paths in the folders `records` of a device its originals `ids` were. A photo that is listed in
+/// none of these folders gets a further folder, which is named after the top level of the photo's own folder.
 ///
 /// # Errors
 /// The catalogue cannot be read.
@@ -210,25 +229,32 @@ pub fn sort_into_folders(
         let has_named = records
             .iter()
             .any(|record| !record.name.is_empty() && is_in(record));
+        // A record without a name stands for the root of a disk.
         let has_whole_disk = records.iter().any(|record| record.name.is_empty());
-        let own = photo
+        let top_name = photo
             .folders()
             .find(|folder| !folder.is_empty())
             .map_or("", |folder| first_name(folder));
-        if !has_named && !has_whole_disk && folders.iter().all(|one| one.record.name != own) {
-            folders.push(empty(unrecorded(device, own)));
+        if !has_named
+            && !has_whole_disk
+            && folders.iter().all(|folder| folder.record.name != top_name)
+        {
+            folders.push(empty(unrecorded(device, top_name)));
         }
         for (number, folder) in folders.iter_mut().enumerate() {
             let name = &folder.record.name;
             let is_recorded = number < records.len();
             let paths = match (is_recorded, name.is_empty()) {
+                // A recorded folder has the photo at each path that begins with the folder's name.
                 (true, false) => {
                     let mut paths = paths_below(&photo, name);
                     paths.retain(|path| may_have(&folder.record, path));
                     paths
                 }
+                // A whole disk has the photos that no named folder has.
                 (true, true) if !has_named => vec![path_of(&photo.folder, &photo.name)],
-                (false, _) if has_named || name != own => Vec::new(),
+                // An invented folder has only the photos for which it was made.
+                (false, _) if has_named || name != top_name => Vec::new(),
                 (false, false) => paths_below(&photo, name),
                 (false, true) => vec![path_of("", &photo.name)],
                 (true, true) => Vec::new(),
@@ -244,7 +270,8 @@ pub fn sort_into_folders(
     Ok(folders)
 }
 
-/// What a record has for the directory of the file at this path in its folder.
+/// The hash under which `FolderRecord::directories` lists the directory of a file. `inside` is the file's path in its
+/// folder in place.
 pub fn directory_hash(inside: &Path) -> u32 {
     let mut hash = Hash::default();
     for name in inside.parent().into_iter().flatten() {
@@ -255,7 +282,8 @@ pub fn directory_hash(inside: &Path) -> u32 {
     u32::from_le_bytes(std::array::from_fn(|at| hash.0[at]))
 }
 
-/// Whether a file can have been in this folder, and was not only in another one with the same name.
+/// Whether a file can have been in this folder, rather than only in another folder with the same name. The record's
+/// list of directories decides, unless it is empty or has reached its limit.
 fn may_have(folder: &FolderRecord, inside: &Path) -> bool {
     let is_complete = (1..FolderRecord::DIRECTORIES_MAX).contains(&folder.directories.len());
     !is_complete || folder.directories.contains(&directory_hash(inside))
@@ -275,7 +303,8 @@ fn paths_below(photo: &PhotoFile, name: &str) -> Vec<PathBuf> {
     paths
 }
 
-/// A relative path that stays inside its folder on this system, whatever the ledger says.
+/// Joins a folder and a file name from the ledger into a relative path. Names such as `..` are dropped or replaced, so
+/// the path stays inside its folder whatever another device has recorded.
 fn path_of(folder: &str, name: &str) -> PathBuf {
     let name = name.replace('/', "_");
     let name = Some(name.as_str()).filter(|name| !name.trim_matches('.').is_empty());

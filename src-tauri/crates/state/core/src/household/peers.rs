@@ -1,4 +1,5 @@
-//! The household's other devices, and the files that they send.
+//! Helpers for talking to the household's other devices: which of them can be reached, which kinds of file they can ask
+//! each other for ([`FileKind`]), and how to download a small file.
 
 use std::time::Duration;
 
@@ -12,7 +13,7 @@ use crate::Core;
 /// Timeout for the next piece of a file.
 pub const PIECE_TIME_MAX: Duration = Duration::from_secs(30);
 
-/// The files that devices ask each other for, with their numbers in the protocol.
+/// The kinds of file that devices ask each other for. The numbers are part of the protocol and must not change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum FileKind {
     /// The original bytes from the camera.
@@ -21,7 +22,8 @@ pub enum FileKind {
     Preview256 = 2,
     /// A preview whose longest edge has 1080 pixels.
     Preview1080 = 3,
-    /// [`FileKind::Video`] for earlier versions. Their own have pale colours, so this version does not ask for it.
+    /// The number by which earlier versions ask for [`FileKind::Video`]. The videos that those versions convert have
+    /// pale colours, so this version never asks with it.
     EarlierVideo = 4,
     /// The household's secrets, which belong to no photo.
     Secrets = 5,
@@ -70,13 +72,13 @@ pub fn others(core: &Core) -> impl Iterator<Item = MemberStatus> {
     let status = core.node().status();
     let here = status.device.id;
     let members = status.members.into_iter();
-    members.filter(move |one| one.id != here && one.role != Role::Bucket)
+    members.filter(move |member| member.id != here && member.role != Role::Bucket)
 }
 
-/// The reachable other devices. `first` comes before all others.
+/// The other devices that can be reached now. The device `first` comes before all others.
 pub fn within_reach(core: &Core, first: Option<DeviceId>) -> Vec<DeviceId> {
-    let reachable = others(core).filter(|one| one.reachable);
-    let mut devices: Vec<_> = reachable.map(|one| one.id).collect();
+    let reachable = others(core).filter(|member| member.reachable);
+    let mut devices: Vec<_> = reachable.map(|member| member.id).collect();
     devices.sort_by_key(|&device| Some(device) != first);
     devices
 }
@@ -87,11 +89,11 @@ pub fn out_of_reach(core: &Core) -> Vec<String> {
         // After a restore, the earlier members are lost.
         return Vec::new();
     }
-    let away = others(core).filter(|one| !one.reachable);
-    away.map(|one| one.name).collect()
+    let away = others(core).filter(|member| !member.reachable);
+    away.map(|member| member.name).collect()
 }
 
-/// All bytes of a small file. `None` if the download fails or is too large.
+/// Downloads a small file into memory. `None` if the download fails, or if the file has more than `bytes_max` bytes.
 pub async fn read_whole(mut opened: OpenedFile, bytes_max: u64) -> Option<Bytes> {
     if opened.size > bytes_max {
         return None;

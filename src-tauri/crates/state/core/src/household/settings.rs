@@ -1,4 +1,5 @@
-//! The household's settings, and what follows from them on this device.
+//! Reads the settings that the household shares through the ledger, and derives this device's time zone and placement
+//! from them. The settings of this device alone are in `folder/device_settings.rs`.
 
 use jiff::SignedDuration;
 use jiff::tz::TimeZone;
@@ -23,8 +24,9 @@ pub fn placement(core: &Core) -> Placement {
     settings(core).placement(core.device())
 }
 
-/// The time zone for dates in UTC without a place: that of the browser that uploads them, or else of this device.
-/// Servers often run in UTC, so the household's time zone replaces that.
+/// The time zone for a photo that has only a time in UTC and no place. That is the zone of the `browser` that uploads
+/// the photo, or else the zone of this device. Servers often run in UTC, so the household's zone replaces a device's
+/// UTC.
 pub fn zone(core: &Core, browser: Option<TimeZone>) -> TimeZone {
     browser.unwrap_or_else(|| {
         let here = TimeZone::system();
@@ -40,7 +42,7 @@ pub fn household_zone(core: &Core) -> Option<TimeZone> {
     TimeZone::get(&settings(core).time_zone?).ok()
 }
 
-/// Whether clocks there show UTC all year.
+/// Whether clocks in `zone` show UTC all year. London has the offset 0 only in winter, so two dates are checked.
 fn is_utc(zone: &TimeZone) -> bool {
     let now = kinfolio_environment::now();
     let half_a_year = SignedDuration::from_hours(24 * 182);

@@ -1,7 +1,9 @@
-//! What people have reported about devices: that they are removed, or stolen.
+//! Reads the *reports* with which people mark a device as removed or stolen. `writing/reports.rs` writes them.
 //!
-//! Until its removal is decided, a stolen device can still write through the backup, or through a device that does not
-//! know of the theft. Every device that knows keeps the photos that it purges meanwhile, in the trash.
+//! A removal needs a majority, and until then a stolen device can still write through the backup, or through a device
+//! that does not know of the theft. A thief could use that time to purge the family's photos. So a report counts at
+//! once, and every device that knows of a theft keeps the originals that the stolen device purges afterwards, and puts
+//! their photos back into the trash.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +18,8 @@ use crate::folder::files::StateFile;
 /// # Errors
 /// They cannot be read.
 pub fn read(core: &Core) -> Result<Standings> {
-    // In this order, a report that is being migrated is in one of the two.
+    // Read the old file first. The migration writes to the ledger before it deletes the file, so in this order no
+    // report is missed.
     let older = older_reports(core)?;
     let mut standings = core.projection().view().standings()?;
     for report in older {
@@ -25,13 +28,13 @@ pub fn read(core: &Core) -> Result<Standings> {
     Ok(standings)
 }
 
-/// Whether a device has purged a file after it was reported as stolen.
+/// Whether the last decided purge of a file was made by a stolen device after the report of its theft.
 pub(crate) fn has_thief_purged(standings: &Standings, view: &View, id: &FileHash) -> Result<bool> {
     if *standings == Standings::default() || view.snapshot().contains_unpurged(id)? {
         return Ok(false);
     }
     let mut history = view.history(id)?.into_iter();
-    let purge = history.rfind(|one| one.what == HistoryEvent::Purged && one.height.is_some());
+    let purge = history.rfind(|entry| entry.what == HistoryEvent::Purged && entry.height.is_some());
     Ok(purge.is_some_and(|purge| {
         let theft = standings.theft_of(purge.edit.device);
         theft.is_some_and(|theft| purge.height > Some(theft.height))
@@ -43,6 +46,7 @@ pub(crate) fn older_file(core: &Core) -> StateFile<BTreeMap<String, Height>> {
     StateFile::json(core.layout().root().join("stolen.json"))
 }
 
+/// The thefts in the file of version 0.4, as reports.
 pub(crate) fn older_reports(core: &Core) -> Result<Vec<Report>> {
     let heights = older_file(core).read_if_intact()?.unwrap_or_default();
     let report = |(device, height): (String, Height)| {

@@ -1,5 +1,9 @@
-//! Turns a folder into a library: either for the first device of a new household, or for another
-//! device that a household has invited.
+//! Turns a folder into a library, either for the first device of a new household ([`found`]) or for a device that joins
+//! a household ([`Joining`]). A restore uses the same steps.
+//!
+//! A folder counts as a library once it has `library.toml`, so that file is written last. If the PC crashes while it
+//! joins, the folder has the marker `joining` instead. The next attempt can then delete the leftovers without any risk
+//! of deleting a real library or a person's files.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -60,19 +64,21 @@ pub fn found(root: &Path, founding: &Founding) -> Result<()> {
     write_durably(&layout.settings(), text.as_bytes())
 }
 
-/// A folder that becomes the library of another device. It stays locked in the meantime.
+/// An attempt to join a household. Its folder stays locked until the attempt ends.
 #[derive(Debug)]
 pub struct Joining {
-    folder: Reserved,
+    folder: JoiningFolder,
     newcomer: Newcomer,
 }
 
+/// The locked folder of an attempt to join, with what is needed to roll the attempt back.
 #[derive(Debug)]
-struct Reserved {
+struct JoiningFolder {
     layout: Layout,
     device: String,
     /// Whether the folder existed before. If joining fails, it is left as it was.
     was_there: bool,
+    /// Whether the folder had a device key from an earlier attempt.
     had_key: bool,
     _lock: FileLock,
 }
@@ -85,25 +91,26 @@ impl Joining {
     /// # Errors
     /// Same as [`found`].
     pub fn begin(root: &Path, invitation: &Invitation, device: &str) -> Result<Self> {
-        let folder = Reserved::new(root, device)?;
+        let folder = JoiningFolder::new(root, device)?;
         let newcomer =
             Newcomer::prepare(root, invitation, device).map_err(|error| node_error(root, error))?;
         Ok(Self { folder, newcomer })
     }
 
-    /// The same with a device that invites others nearby.
+    /// As [`Joining::begin`], but with an `inviter` that was found on the local network instead of an invitation.
     ///
     /// # Errors
     /// Same as [`found`], or that device does not invite any more.
     pub async fn meet(root: &Path, inviter: Contact, device: &str) -> Result<Self> {
-        let folder = Reserved::new(root, device)?;
+        let folder = JoiningFolder::new(root, device)?;
         match Newcomer::meet(root, inviter, device).await {
             Ok(newcomer) => Ok(Self { folder, newcomer }),
-            Err(error) => folder.leave().and(Err(node_error(root, error))),
+            Err(error) => folder.roll_back().and(Err(node_error(root, error))),
         }
     }
 
-    /// The check words, known before the request to join is sent. The inviting device shows the same ones.
+    /// This device's side of the pairing. It has the check words, which are known before the request to join is sent.
+    /// The inviting device shows the same words.
     pub fn newcomer(&self) -> &Newcomer {
         &self.newcomer
     }
@@ -118,7 +125,7 @@ impl Joining {
         self.finish_when(std::future::ready(()), stopped).await
     }
 
-    /// The same, but it also waits until a user here has `confirmed` the check words.
+    /// As [`Joining::finish`], but also waits until a user on this device has `confirmed` the check words.
     ///
     /// # Errors
     /// Same as [`Joining::finish`].
@@ -131,20 +138,22 @@ impl Joining {
         let joined = tokio::select! {
             joined = self.newcomer.join_when(confirmed) => joined,
             () = stopped => {
-                self.folder.leave()?;
+                self.folder.roll_back()?;
                 return Ok(None);
             }
         };
         if let Err(NodeError::Join(error)) = &joined
             && is_final(error)
         {
-            self.folder.leave()?;
+            self.folder.roll_back()?;
         }
         let joined = joined.map_err(|error| node_error(layout.root(), error))?;
         create_folders(layout)?;
         if let Err(error) = checkpoint::fetch(layout, self.newcomer.inviter()).await {
             tracing::warn!(%error, "the household's photos will appear once the whole ledger is downloaded");
         }
+        // The marker gets the settings and is then renamed, so one atomic step removes it and makes the folder a
+        // library.
         let text = DeviceSettings::template(&joined.household, &self.folder.device);
         let mark = layout.joining();
         write_durably(&mark, text.as_bytes())?;
@@ -153,7 +162,7 @@ impl Joining {
     }
 }
 
-impl Reserved {
+impl JoiningFolder {
     fn new(root: &Path, device: &str) -> Result<Self> {
         check_name("a device", device)?;
         let layout = Layout::new(root);
@@ -161,6 +170,7 @@ impl Reserved {
         let was_there = root.exists();
         let had_key = root.join(IDENTITY_FOLDER).exists();
         let lock = if is_joining(&layout) {
+            // Keep the key of the interrupted attempt, because the household may have admitted that key already.
             reset_unfinished(&layout, &[joining.clone(), root.join(IDENTITY_FOLDER)])?
         } else {
             prepare(&layout, &[IDENTITY_FOLDER])?
@@ -175,12 +185,13 @@ impl Reserved {
         })
     }
 
-    /// Leaves the folder as it was, unless it already had a key: that key may belong to a member.
-    fn leave(&self) -> Result<()> {
+    /// Restores the folder to its state before the attempt. A folder that already had a key is not touched, because
+    /// that key may belong to a member.
+    fn roll_back(&self) -> Result<()> {
         if self.had_key {
             Ok(())
         } else {
-            leave(&self.layout, self.was_there)
+            roll_back(&self.layout, self.was_there)
         }
     }
 }
@@ -190,7 +201,8 @@ fn is_joining(layout: &Layout) -> bool {
     layout.joining().exists() && !layout.settings().exists()
 }
 
-/// Whether the household has rejected this device, and trying again with the same data cannot help.
+/// Whether the attempt has certainly not made this device a member, so that its folder can be rolled back. After a
+/// broken connection or a refusal for now, the key is kept for the next attempt.
 fn is_final(error: &JoinError) -> bool {
     match error {
         JoinError::Unreachable(_) => true,
@@ -200,7 +212,7 @@ fn is_final(error: &JoinError) -> bool {
 }
 
 /// Restores the folder to its state before a failed attempt to join.
-fn leave(layout: &Layout, was_there: bool) -> Result<()> {
+fn roll_back(layout: &Layout, was_there: bool) -> Result<()> {
     let root = layout.root();
     let failed = |path: &Path, source| LibraryError::io("remove", path, source);
     let identity = root.join(IDENTITY_FOLDER);
@@ -283,7 +295,7 @@ fn expect_empty(layout: &Layout, allowed: &[&str]) -> Result<()> {
         let is_allowed = allowed
             .iter()
             .chain(&LINK_CHECK)
-            .any(|one| root.join(one) == name);
+            .any(|allowed_name| root.join(allowed_name) == name);
         name != layout.lock() && !is_allowed
     };
     if entries.any(|entry| entry.is_ok_and(|entry| foreign(&entry.path()))) {

@@ -1,11 +1,16 @@
-//! Puts a library on another disk, or sets it aside.
+//! Moves a library to another disk ([`choose`]), finds it there ([`root`]), and sets it aside to start over
+//! ([`set_aside`]).
 //!
-//! Programs keep naming the *data folder*: the usual one, or the one after `--data`. If the library is elsewhere, a
-//! file in that folder says where. Writing that file is the one step that moves the library: before it the old folder
-//! is complete, and after it the new one.
+//! Programs always name the *data folder*, which is the default folder or the folder after `--data`. If the library is
+//! elsewhere, the file `moved-to` in the data folder has its path.
 //!
-//! The device keeps its vote. After a crash just behind that step, a person can delete what is left in the old folder,
-//! except `moved-to`. While the new disk is not connected, the app and the commands say so and create nothing.
+//! A move copies the library, verifies each copy, writes `moved-to`, and only then deletes the old files. So a power
+//! cut at any moment leaves a complete library: the old folder before `moved-to` is written, and the new folder
+//! afterwards. After a crash just behind that step, a person can delete what is left in the old folder, except
+//! `moved-to`.
+//!
+//! The moved device keeps its vote. While the new disk is not connected, the app and the commands say so and create
+//! nothing.
 
 mod copying;
 
@@ -22,10 +27,12 @@ use crate::lifecycle::founding::{prepare, reset_unfinished};
 use crate::projection::rebuilding::Progress;
 use crate::stores::in_place::connected_paths;
 
-/// The folder that is made inside a chosen one. It is missing while its disk is, whereas a mount point may stay.
+/// The name of the folder that is created inside the chosen folder. A mount point can exist while its disk is not
+/// connected, but this folder cannot, so its absence shows that the disk is missing.
 const OWN_FOLDER: &str = "Kinfolio library";
 
-/// The folder that a library has moved to can be named after `--data` too, and be left again.
+/// The longest chain of `moved-to` files that is followed. A chain arises if a person passes a moved library's folder
+/// to `--data` and moves the library again.
 const MOVES_MAX: usize = 8;
 
 /// Why a library cannot be found or moved.
@@ -39,7 +46,7 @@ pub enum LocationError {
         /// Where it should be.
         path: PathBuf,
     },
-    /// It is not in the chosen folder either.
+    /// The library's folder is missing, and the chosen folder has no library either.
     #[error(
         "the library is in {missing}, which is not there, and {path} has none: connect its disk, or choose the folder that it has now"
     )]
@@ -88,10 +95,10 @@ impl FeatureError for LocationError {
     }
 }
 
-/// Where the library of a data folder is meant to be, whether or not that folder exists.
+/// Follows the `moved-to` files from a data folder, and returns where its library should be. That folder may not exist.
 ///
 /// # Errors
-/// The file that says so cannot be read.
+/// A `moved-to` file cannot be read, or is damaged.
 pub fn intended(data: &Path) -> Result<PathBuf> {
     let mut folder = data.to_owned();
     for _ in 0..MOVES_MAX {
@@ -107,7 +114,8 @@ pub fn intended(data: &Path) -> Result<PathBuf> {
     Ok(folder)
 }
 
-/// The folder of the library of a data folder. There may be no library in it yet.
+/// As [`intended`], but fails if the library has moved to a folder that is missing. The returned folder may hold no
+/// library yet.
 ///
 /// # Errors
 /// [`LocationError::Missing`], or that of [`intended`].
@@ -118,24 +126,33 @@ pub fn root(data: &Path) -> Result<PathBuf> {
     }
 }
 
-/// Makes `chosen`, or a new folder in it, the place of the library of `data`, and returns that place. A library is
-/// moved there. If there is none, the place may have one already. If its folder is missing, the place must have
-/// one, or be `data` itself. Blocks.
+/// Makes `chosen`, or a new folder inside it, the location of the library of the data folder `data`, and returns that
+/// location. It blocks. There are three cases:
 ///
-/// `go_on` gets the number of bytes that are copied, and cancels the move by returning false.
+/// - If `data` has a library, the library is moved.
+/// - If `data` has no library yet, it only gets a pointer to the location, which may already hold a library.
+/// - If the library's folder is missing, the location must hold a library or be `data` itself.
+///
+/// `on_progress` gets the number of copied bytes, and cancels the move by returning false.
 ///
 /// # Errors
-/// The library is open, or the place cannot hold it. Then it stays where it is.
-pub fn choose(data: &Path, chosen: &Path, go_on: &dyn Fn(Progress) -> bool) -> Result<PathBuf> {
+/// The library is open, or the location cannot hold it. The library then stays where it is.
+pub fn choose(
+    data: &Path,
+    chosen: &Path,
+    on_progress: &dyn Fn(Progress) -> bool,
+) -> Result<PathBuf> {
     let old = Layout::new(&intended(data)?);
-    let new = place_in(data, chosen)?;
+    let new = target_in(data, chosen)?;
     let from = old.root();
     let to = new.root();
     if is_same(from, to) {
         return Ok(from.to_owned());
     }
+    // The target may contain a `moved-to` file, if the library moves back into the data folder.
     let pointer = new.moved_to();
     let pointer = pointer.file_name().and_then(|name| name.to_str());
+    // There is no library to copy.
     if !old.settings().exists() {
         if !new.settings().exists() && !is_same(data, to) {
             if root(data).is_err() {
@@ -145,7 +162,7 @@ pub fn choose(data: &Path, chosen: &Path, go_on: &dyn Fn(Progress) -> bool) -> R
             }
             prepare(&new, pointer.as_slice())?;
         }
-        return point(data, &new).map(|()| to.to_owned());
+        return write_pointer(data, &new).map(|()| to.to_owned());
     }
     let real = |path: &Path| path.canonicalize().doing("find", path);
     if real(to.parent().unwrap_or(to))?.starts_with(real(from)?) {
@@ -153,13 +170,14 @@ pub fn choose(data: &Path, chosen: &Path, go_on: &dyn Fn(Progress) -> bool) -> R
         return Err(LocationError::Inside { path }.into());
     }
     expect_no_file_in_place(&old)?;
-    let locks = (lock(&old)?, claim(&old, &new, pointer.as_slice())?);
-    if let Err(error) = copying::copy(&old, &new, go_on) {
+    let locks = (lock(&old)?, claim_target(&old, &new, pointer.as_slice())?);
+    if let Err(error) = copying::copy(&old, &new, on_progress) {
         drop(locks);
         clear(&new, data);
         return Err(error);
     }
-    point(data, &new)?;
+    // This step completes the move.
+    write_pointer(data, &new)?;
     if let Some((marks, device)) = folder_marks().zip(kinfolio_node::device(from))
         && let Err(error) = kinfolio_node::note_move(&marks, device, from, to)
     {
@@ -185,7 +203,8 @@ pub fn set_aside(data: &Path) -> Result<PathBuf> {
     layout.set_aside()
 }
 
-/// Checks that no file of a person would change its path together with the library.
+/// Checks that no file in place lies inside the library's folder. Such a file belongs to a person, and would change its
+/// path together with the library.
 fn expect_no_file_in_place(library: &Layout) -> Result<()> {
     let inside = library
         .root()
@@ -201,23 +220,27 @@ fn expect_no_file_in_place(library: &Layout) -> Result<()> {
     }
 }
 
-fn place_in(data: &Path, chosen: &Path) -> Result<Layout> {
-    let place = Layout::new(&std::path::absolute(chosen).doing("find", chosen)?);
-    let root = place.root();
-    if is_same(data, root) || place.settings().exists() || place.moving().exists() {
-        return Ok(place);
+/// The folder that the library gets if a person chooses `chosen`. An existing folder gets `OWN_FOLDER` inside it,
+/// unless it is the data folder, holds a library or an interrupted move, or has that name itself.
+fn target_in(data: &Path, chosen: &Path) -> Result<Layout> {
+    let target = Layout::new(&std::path::absolute(chosen).doing("find", chosen)?);
+    let root = target.root();
+    if is_same(data, root) || target.settings().exists() || target.moving().exists() {
+        return Ok(target);
     }
     if root.exists() && !root.ends_with(OWN_FOLDER) {
         return Ok(Layout::new(&root.join(OWN_FOLDER)));
     }
-    // Otherwise the library would go below the mount point of a disk that is not connected.
+    // The parent must exist. Otherwise the library would be created below the mount point of a disk that is not
+    // connected.
     let parent = root.parent().unwrap_or(root);
     parent.metadata().doing("find", parent)?;
-    Ok(place)
+    Ok(target)
 }
 
-/// Locks an empty folder for a library. What an interrupted move of the same library has left there is deleted.
-fn claim(old: &Layout, new: &Layout, allowed: &[&str]) -> Result<FileLock> {
+/// Locks the empty target folder of a move, and marks it with the id of the moving device. The leftovers of an
+/// interrupted move of the same library are deleted first.
+fn claim_target(old: &Layout, new: &Layout, allowed: &[&str]) -> Result<FileLock> {
     let device = kinfolio_node::device(old.root()).map(|id| id.to_string());
     let mark = StateFile::text(new.moving());
     let lock = if device.is_some() && mark.read_cache() == device {
@@ -229,11 +252,12 @@ fn claim(old: &Layout, new: &Layout, allowed: &[&str]) -> Result<FileLock> {
     Ok(lock)
 }
 
-/// Notes durably that the library of `data` is at `place`.
-fn point(data: &Path, place: &Layout) -> Result<()> {
-    let own = place.moved_to();
-    let root = place.root();
-    files::ignore_missing(files::remove_file(&own)).doing("remove", &own)?;
+/// Records durably that the library of `data` is at `target`. A `moved-to` file in the target is removed, because it
+/// would lead away from the library.
+fn write_pointer(data: &Path, target: &Layout) -> Result<()> {
+    let stale_pointer = target.moved_to();
+    let root = target.root();
+    files::ignore_missing(files::remove_file(&stale_pointer)).doing("remove", &stale_pointer)?;
     if is_same(data, root) {
         return files::ignore_missing(platform::sync_folder(root)).doing("write", root);
     }
@@ -242,9 +266,10 @@ fn point(data: &Path, place: &Layout) -> Result<()> {
     write_durably(&Layout::new(data).moved_to(), path)
 }
 
-/// Deletes a folder whose content is all in the other one. The data folder itself stays, with its note.
+/// Deletes the old library after a move, or the incomplete copy after a failed move. A `moved-to` file stays, and so
+/// does the data folder itself.
 fn clear(folder: &Layout, data: &Path) {
-    // This comes first, because it is what makes the folder a library.
+    // Delete the settings first, so that a half-deleted folder never counts as a library.
     let _ = files::remove_file(folder.settings());
     let entries = fs::read_dir(folder.root()).into_iter().flatten().flatten();
     for entry in entries.filter(|entry| entry.path() != folder.moved_to()) {
@@ -263,6 +288,7 @@ fn clear(folder: &Layout, data: &Path) {
     }
 }
 
+/// Whether two paths name the same folder, also through a link.
 fn is_same(one: &Path, other: &Path) -> bool {
     one == other
         || platform::file_id_at(one).is_ok_and(|id| platform::file_id_at(other).ok() == Some(id))

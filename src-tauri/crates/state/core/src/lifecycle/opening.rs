@@ -1,5 +1,11 @@
-//! Opens a library: takes its lock, starts its node, brings its catalogue to the chain's tip, and
-//! starts the background tasks.
+//! Opens a library in three steps:
+//!
+//! 1. [`Locked::open`] takes the lock, checks the small files, and opens the stores of originals and previews.
+//! 2. [`Locked::with_ledger`] starts the node, and brings the catalogue to the chain's tip.
+//! 3. [`CoreParts::start`] builds the [`Core`] and starts its workers.
+//!
+//! The steps are separate because the crate `library` connects the features in between. For example, other devices can
+//! ask for files as soon as the node runs, so the code that serves them needs the stores before the second step.
 
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, OnceLock};
@@ -33,7 +39,7 @@ use crate::projection::rebuilding::{self, Reporter};
 use crate::projection::updating;
 use crate::services::KnownBackup;
 use crate::stores::Stores;
-use crate::stores::claims::AddsInProgress;
+use crate::stores::claims::Claims;
 use crate::stores::in_place::InPlace;
 use crate::tasks::Tasks;
 use crate::tasks::power::Power;
@@ -46,13 +52,13 @@ use crate::{Core, Inner};
 pub struct Locked {
     layout: Layout,
     settings: DeviceSettings,
-    /// What other devices can be served from.
+    /// The parts from which the requests of other devices are answered.
     pub served: Served,
     in_place: Arc<InPlace>,
     lock: FileLock,
 }
 
-/// What answers to other devices need. They can come before the library is open.
+/// The parts that are needed to answer other devices, whose requests can arrive before the library is open.
 #[derive(Clone)]
 pub struct Served {
     /// The originals.
@@ -61,11 +67,12 @@ pub struct Served {
     pub previews: PreviewStore,
     /// The videos that were converted for browsers.
     pub converted_videos: ConvertedVideos,
-    /// Empty until the catalogue has reached the chain's tip.
+    /// The catalogue that a new device can download. It is empty until the catalogue has reached the chain's tip, and
+    /// it is not set while the catalogue is an unverified checkpoint.
     pub catalog: Arc<OnceLock<Catalog>>,
-    /// Damaged or missing files are reported there.
+    /// The queue in which damaged or missing files are reported.
     pub suspect_copies: Arc<SuspectCopies>,
-    /// The pending edits.
+    /// Serves the pending edits.
     pub bundles: Arc<pending::Offer>,
     /// Keeps the computer awake while it sends originals.
     pub power: Power,
@@ -81,6 +88,7 @@ pub struct CoreParts {
     /// The household's settings.
     pub agreed: watch::Sender<Settings>,
     index: Index,
+    /// Set if the catalogue is a checkpoint from elsewhere that is not verified yet.
     proving: Option<CheckpointVerification>,
     /// Whether this process connects to other devices.
     is_node: bool,
@@ -158,6 +166,7 @@ impl Locked {
             index,
         } = loop {
             match open_catalog(&self.layout, &node, reporter) {
+                // On a full disk, release the reserve step by step until the catalogue opens.
                 Err(LibraryError::Catalog(error))
                     if error.is_disk_full() && reserve::release(&self.layout).unwrap_or(false) => {}
                 opened => break opened?,
@@ -229,7 +238,7 @@ impl CoreParts {
                 in_place,
                 previews: served.previews,
                 converted_videos: served.converted_videos,
-                claims: AddsInProgress::default(),
+                claims: Claims::default(),
             },
             copies: Copies {
                 known_backup,
@@ -277,17 +286,17 @@ impl CoreParts {
 struct OpenedCatalog {
     catalog: Catalog,
     proving: Option<CheckpointVerification>,
-    /// The index, if it has followed a long replay.
+    /// The index, if it was opened to follow a long replay of the ledger.
     index: Option<Index>,
 }
 
-/// The catalogue at the chain's tip. A damaged one is deleted and rebuilt. A catalogue from another
-/// device may be far ahead of the chain until it is verified.
+/// Opens the catalogue and brings it to the chain's tip. A damaged or outdated catalogue is deleted and rebuilt. A
+/// catalogue from another device is left as it is, and may be far ahead of the chain until it is verified.
 fn open_catalog(layout: &Layout, node: &Node, reporter: &Reporter) -> Result<OpenedCatalog> {
     let folder = layout.catalog();
     let attempt = || -> Result<OpenedCatalog> {
         let catalog = Catalog::open(&folder)?;
-        // The catalogue of another history is rebuilt before it is shown.
+        // If the chain has changed to another branch, the first update rebuilds the catalogue before it is shown.
         let is_replaced = node.has_new_history();
         let proving = if is_replaced {
             None
@@ -321,7 +330,8 @@ fn open_catalog(layout: &Layout, node: &Node, reporter: &Reporter) -> Result<Ope
     match attempt() {
         Err(LibraryError::Catalog(error)) if error.wants_rebuild() => {
             tracing::warn!(%error, "rebuilding the catalogue from the ledger");
-            // Another version may have hidden other photos, so its index goes first.
+            // Another version may have hidden other photos, so the index is rebuilt too. It is deleted first, so that a
+            // crash in between cannot leave the old index beside a new catalogue.
             if matches!(error, CatalogError::Outdated { .. }) {
                 files::ignore_missing(files::remove_dir_all(layout.index()))
                     .doing("remove", &layout.index())?;

@@ -1,4 +1,7 @@
-//! Exchanges bundles with the devices in reach, while they are too few for a majority.
+//! Exchanges pending edits directly with the devices in reach, while these are too few for a majority.
+//!
+//! For example, two of four PCs are on. They cannot decide a block, but each should show the other's new photos.
+//! [`Offer`] serves this device's bundles, and the worker `FromDevices` polls the other devices for theirs.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
@@ -20,10 +23,10 @@ use crate::projection::updating;
 use crate::tasks::power::Work;
 use crate::tasks::worker::{Errors, Next, Trigger, Worker};
 
-/// Time between two questions to a device.
-const ASK_EVERY: Duration = Duration::from_secs(2);
+/// Time between two requests for a device's list of bundles.
+const POLL_EVERY: Duration = Duration::from_secs(2);
 
-/// How long the edits of the devices in reach are waited for at a time.
+/// How long [`has_heard_all`] waits for the devices in reach before it answers no.
 const HEARING_TIME_MAX: Duration = Duration::from_secs(10);
 
 /// Most bytes of a list or a bundle.
@@ -37,12 +40,13 @@ const PIECE_BYTES: usize = 256 << 10;
 pub struct Offer(OnceLock<Box<dyn Fn() -> Option<Node> + Send + Sync>>);
 
 impl Offer {
-    /// Until now the node was still opening.
+    /// Starts serving. Before this call the node is still opening, and requests are refused.
     pub(crate) fn start(&self, node: &Node) {
         self.0.get_or_init(|| Box::new(node.weak()));
     }
 
-    /// Answers with the height and the ranges of all bundles, or with the bundle that begins at the edit `start`.
+    /// Answers another device's request. For [`FileKind::BundleList`] the answer is the chain's height and the ranges
+    /// of all bundles. Otherwise it is the bundle of the author in `file` that begins at the edit `start`.
     pub async fn serve(
         self: Arc<Self>,
         file: FileRef,
@@ -83,6 +87,7 @@ impl Offer {
     }
 }
 
+/// The file under which the bundles of a range's author are requested.
 fn file_of(range: EditRange) -> FileRef {
     FileKind::Bundle.file(range.to_bytes().first_chunk().copied().unwrap_or_default())
 }
@@ -91,7 +96,7 @@ fn file_of(range: EditRange) -> FileRef {
 struct Device<'a>(&'a Node, DeviceId);
 
 impl Device<'_> {
-    /// The height of its chain, and the edits that it has beyond that.
+    /// The height of the device's chain, and the ranges of its pending edits. `None` if the device does not answer.
     async fn list(&self) -> Option<(Height, Vec<EditRange>)> {
         let list = self.fetch(FileKind::BundleList.file([0; 32]), 0).await?;
         let (height, ranges) = list.split_first_chunk()?;
@@ -104,7 +109,7 @@ impl Device<'_> {
         ))
     }
 
-    /// `None` if it has gone, or runs a version without bundles.
+    /// Downloads a list or a bundle. `None` if the device has gone, or runs a version without bundles.
     async fn fetch(&self, file: FileRef, offset: u64) -> Option<Bytes> {
         read_whole(
             self.0.fetch(self.1, file, offset).await.ok()?,
@@ -123,8 +128,10 @@ impl Source for Device<'_> {
     }
 }
 
-/// Whether this device shows every edit that the devices in reach have now. When two PCs meet, the edits of one may be
-/// decided before those of the other have arrived, so nothing is deleted until then.
+/// Whether this device shows every edit that the devices in reach have now.
+///
+/// Purged originals are deleted only after a yes. When two PCs meet, the purge by one PC may be decided before the
+/// pending edits of the other PC have arrived, and one of those edits may take the photo out of the trash.
 pub async fn has_heard_all(core: &Core) -> Result<bool> {
     let node = core.node();
     let hearing = async {
@@ -137,11 +144,12 @@ pub async fn has_heard_all(core: &Core) -> Result<bool> {
                         .map_err(LibraryError::Submit)?
                         .contains(&Holding::Missing)
                 }
+                // An older version offers no list, but its status says how many edits are pending.
                 None => node
                     .status()
                     .members
                     .iter()
-                    .any(|one| one.id == device && one.pending > Some(0)),
+                    .any(|member| member.id == device && member.pending > Some(0)),
             };
             if has_more {
                 return Ok(false);
@@ -154,7 +162,7 @@ pub async fn has_heard_all(core: &Core) -> Result<bool> {
         .unwrap_or(Ok(false))
 }
 
-/// Takes the pending edits that the devices in reach have.
+/// The worker that takes the pending edits of the devices in reach.
 pub(crate) struct FromDevices;
 
 impl Worker for FromDevices {
@@ -167,6 +175,7 @@ impl Worker for FromDevices {
     async fn round(&mut self, core: &Core) -> Result<Next> {
         let node = core.node();
         let devices = within_reach(core, None);
+        // With a majority, pending edits arrive in blocks anyway.
         if node.status().quorum || devices.is_empty() || !core.may_record() {
             return Ok(Next::Change);
         }
@@ -195,6 +204,6 @@ impl Worker for FromDevices {
                 .await?;
             }
         }
-        Ok(Next::Within(ASK_EVERY))
+        Ok(Next::Within(POLL_EVERY))
     }
 }

@@ -1,13 +1,14 @@
-//! A new device shows the household's photos before it has downloaded and replayed the ledger. It
-//! takes over the catalogue of the device that invited it, or one from the backup, and verifies it
-//! afterwards.
+//! Receives and verifies a *checkpoint*: a copy of the catalogue from the inviting device or from the backup. With it a
+//! new device shows the household's photos before it has downloaded and replayed the whole ledger.
 //!
-//! To verify it, the device replays the chain, with every block checked as it arrives, into a
-//! separate catalogue up to the same height. The two must be identical. Until then the catalogue
-//! does not advance, and nothing is downloaded, scrubbed, deleted or stored in the backup based on
-//! it (`background::Worker::NEEDS_PROOF`). The device's vote depends only on the chain, which it has completely
-//! downloaded and checked before it asks for a vote. Changes that the user makes in the meantime
-//! are based on what is shown, and stay pending.
+//! A checkpoint could be wrong or forged. It could, for example, call a photo purged and so make this device delete the
+//! original. So the device replays the chain, whose blocks are checked as they arrive, into a separate catalogue up to
+//! the same height, and the two catalogues must be identical. Until then the shown catalogue does not advance, and
+//! nothing is downloaded, scrubbed, deleted or stored in the backup because of it (`Worker::NEEDS_PROOF`). A false
+//! checkpoint is deleted at the next start.
+//!
+//! The device's vote depends only on the chain, which it has completely downloaded and checked before it asks for a
+//! vote. Changes that the user makes in the meantime are based on what is shown, and stay pending.
 
 use std::io;
 use std::path::Path;
@@ -36,9 +37,9 @@ const PIECE_TIME_MAX: Duration = Duration::from_secs(30);
 /// Blocks replayed in one transaction.
 const BLOCKS_PER_STEP: u64 = 64;
 
-/// If no reachable device has a chain as long as the checkpoint claims for this long, the
-/// checkpoint counts as false.
-const DOUBT: Duration = Duration::from_secs(60);
+/// A checkpoint counts as false if, for this long, a majority is in reach and none of its devices has a chain as long
+/// as the checkpoint claims. Otherwise a false height would keep the verification waiting for ever.
+const MISSING_CHAIN_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// How far a checkpoint is verified.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -109,7 +110,7 @@ pub fn mark_unproven(layout: &Layout, height: u64) -> Result<()> {
     StateFile::json(layout.unproven()).write(&height)
 }
 
-/// What remains to be verified if `catalog` came from elsewhere.
+/// The initial state of the verification, if `catalog` is a checkpoint that is not verified yet.
 pub(crate) fn unproven(layout: &Layout, catalog: &Catalog) -> Option<CheckpointVerification> {
     let of = catalog.height()?;
     // A mark that cannot be read may be for this height.
@@ -124,7 +125,7 @@ pub(crate) fn unproven(layout: &Layout, catalog: &Catalog) -> Option<CheckpointV
     (marked == Some(of)).then_some(proving)
 }
 
-/// Deletes a catalogue that was found to be false.
+/// Deletes the catalogue and the index if an earlier run has found the checkpoint to be false.
 pub(crate) fn clear_false(layout: &Layout) -> Result<()> {
     let mark = layout.rejected_checkpoint();
     if !mark.exists() {
@@ -151,47 +152,51 @@ pub async fn prove(core: &Core) -> Result<bool> {
         let error = LibraryError::FalseCheckpoint { height: of };
         tracing::error!("{error}");
         core.projection().notify_blocked(&error);
-        core.projection()
-            .verification
-            .send_modify(|proving| proving.iter_mut().for_each(|one| one.is_false = true));
+        core.projection().verification.send_modify(|proving| {
+            proving
+                .iter_mut()
+                .for_each(|verification| verification.is_false = true);
+        });
     }
     Ok(is_equal)
 }
 
-/// Whether the chain produces the shown catalogue.
+/// Replays the chain up to the checkpoint's height `of` into a second catalogue, and returns whether that equals the
+/// shown catalogue. Waits for the blocks to arrive. The result is also recorded on disk.
 async fn compare(core: &Core, of: u64) -> Result<bool> {
     let layout = core.layout().clone();
     let folder = layout.rebuilt_catalog();
-    let own = core
+    let rebuilt = core
         .tasks()
         .blocking(move || Ok(Catalog::open(&folder)?))
         .await?;
     let mut tips = core.node().watch();
     tips.mark_changed();
-    let mut doubted = None;
-    while own.height() < Some(of) {
+    let mut too_high_since = None;
+    while rebuilt.height() < Some(of) {
         // The devices that have the chain may be off.
-        if let Ok(changed) = idle(tokio::time::timeout(DOUBT / 10, tips.changed())).await {
+        let next_tip = tokio::time::timeout(MISSING_CHAIN_TIMEOUT / 10, tips.changed());
+        if let Ok(changed) = idle(next_tip).await {
             changed.map_err(|_| LibraryError::Closing)?;
         }
         tips.mark_unchanged();
         let here = core.clone();
-        let copy = own.clone();
+        let copy = rebuilt.clone();
         let replay = move || replay(&here, &copy, of);
         core.tasks().blocking(replay).await?;
-        if own.height() < Some(of) && is_above_all(core, of) {
-            let since = *doubted.get_or_insert_with(tokio::time::Instant::now);
-            if since.elapsed() > DOUBT {
+        if rebuilt.height() < Some(of) && no_device_reaches(core, of) {
+            let since = *too_high_since.get_or_insert_with(tokio::time::Instant::now);
+            if since.elapsed() > MISSING_CHAIN_TIMEOUT {
                 break;
             }
         } else {
-            doubted = None;
+            too_high_since = None;
         }
     }
     let here = core.clone();
-    let judge = move || {
-        let equal = own.state_hash()? == here.projection().catalog.state_hash()?;
-        drop(own);
+    let conclude = move || {
+        let equal = rebuilt.state_hash()? == here.projection().catalog.state_hash()?;
+        drop(rebuilt);
         let proof = layout.rebuilt_catalog();
         files::remove_dir_all(&proof).doing("remove", &proof)?;
         let unproven = layout.unproven();
@@ -203,13 +208,13 @@ async fn compare(core: &Core, of: u64) -> Result<bool> {
         marked.doing("remove", &unproven)?;
         Ok(equal)
     };
-    core.tasks().blocking(judge).await
+    core.tasks().blocking(conclude).await
 }
 
-/// Replays the blocks that the chain has so far.
-fn replay(core: &Core, own: &Catalog, of: u64) -> Result<()> {
+/// Applies the blocks that have arrived so far, up to the height `of`, to the second catalogue.
+fn replay(core: &Core, rebuilt: &Catalog, of: u64) -> Result<()> {
     loop {
-        let next = own.height().map_or(0, |height| height + 1);
+        let next = rebuilt.height().map_or(0, |height| height + 1);
         let wanted = (of + 1).saturating_sub(next).min(BLOCKS_PER_STEP);
         if wanted == 0 || core.tasks().closing().is_cancelled() {
             return Ok(());
@@ -219,18 +224,22 @@ fn replay(core: &Core, own: &Catalog, of: u64) -> Result<()> {
         if blocks.is_empty() {
             return Ok(());
         }
-        own.apply(&blocks)?;
-        let height = own.height().unwrap_or(0);
+        rebuilt.apply(&blocks)?;
+        let height = rebuilt.height().unwrap_or(0);
         core.projection().verification.send_modify(|proving| {
-            proving.iter_mut().for_each(|one| one.height = height);
+            proving
+                .iter_mut()
+                .for_each(|verification| verification.height = height);
         });
     }
 }
 
 /// Whether a quorum is reachable and no device there has a chain of this height.
-fn is_above_all(core: &Core, height: u64) -> bool {
+fn no_device_reaches(core: &Core, height: u64) -> bool {
     let status = core.node().status();
-    let reachable = status.members.iter().filter(|one| one.reachable);
-    let highest = reachable.filter_map(|one| Some(one.tip?.height)).max();
+    let reachable = status.members.iter().filter(|member| member.reachable);
+    let highest = reachable
+        .filter_map(|member| Some(member.tip?.height))
+        .max();
     status.quorum && highest.max(Some(status.tip.height)) < Some(height)
 }

@@ -1,5 +1,7 @@
-//! Follows the chain: the catalogue pulls blocks, and the index pulls changes from the catalogue.
-//! Nothing is pushed, so a slow follower does not delay the others.
+//! The workers that keep derived data up to date. The catalogue pulls blocks from the ledger, and the index pulls
+//! changes from the catalogue. Nothing is pushed, so a slow follower does not delay the others.
+//!
+//! Two further workers pass on changes of the devices and of the settings.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -35,6 +37,7 @@ impl Worker for CatalogFollower {
     async fn round(&mut self, core: &Core) -> Result<Next> {
         let blocked = |error: &LibraryError| core.projection().notify_blocked(error);
         if !checkpoint::prove(core).await.inspect_err(blocked)? {
+            // The checkpoint is false. Only the next start replaces the catalogue.
             return Ok(Next::Done);
         }
         wait_while_draining(core).await;
@@ -43,8 +46,10 @@ impl Worker for CatalogFollower {
     }
 }
 
-/// After each block, all edits that are still pending are applied again. So while block after block takes them away,
-/// the view stays as it is. It shows the same photos.
+/// Waits while block after block reduces the number of pending batches, as when two PCs meet after weeks.
+///
+/// Each update after a block applies all remaining pending edits again, which is wasted work during such a run. Waiting
+/// hides nothing, because the view already shows these edits as pending.
 async fn wait_while_draining(core: &Core) {
     let mut pending = core.node().watch_pending();
     let mut before = core.projection().view().pending_batches();
@@ -68,8 +73,8 @@ impl Worker for DeviceEvents {
 
     async fn round(&mut self, core: &Core) -> Result<Next> {
         let status = core.node().status();
-        let reachable = status.members.iter().filter(|one| one.reachable);
-        core.tell(Event::Devices {
+        let reachable = status.members.iter().filter(|member| member.reachable);
+        core.emit(Event::Devices {
             members: status.members.len(),
             reachable: reachable.count(),
             quorum: status.quorum,
@@ -103,7 +108,7 @@ impl Worker for IndexFollower {
     const WORK: Work = Work::Essential;
     const ERRORS: Errors = Errors::Log("cannot update the search index from the catalogue");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue];
-    /// So searches are at most this time and one commit behind.
+    /// Searches lag behind the catalogue by at most this time plus one commit of the index.
     const COLLECT: Duration = Duration::from_millis(150);
     const PAUSES: (Duration, Duration) = RETRY_PAUSES;
     const NEEDS_PROOF: bool = false;
@@ -123,7 +128,7 @@ impl Worker for IndexFollower {
         let followed = followed.await.inspect_err(|error| {
             let root = core.layout().root();
             self.indexed
-                .send_modify(|now| *now = now.held_up(error, root));
+                .send_modify(|now| *now = now.blocked_by(error, root));
         })?;
         self.indexed.send_replace(followed);
         Ok(Next::Change)

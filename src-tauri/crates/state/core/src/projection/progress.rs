@@ -1,4 +1,7 @@
-//! The progress of something that follows the chain, and what blocks it.
+//! [`Followed`] says how far the catalogue or the index has followed the ledger, and which error stops it.
+//!
+//! Tasks wait on this value until their change appears. The error is part of the value so that they fail with the
+//! reason, such as a full disk, instead of waiting for ever.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -15,11 +18,11 @@ const PROBE_BYTES: usize = 256 << 10;
 /// The progress of a follower of the chain.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Followed {
-    /// The height that it shows. `None` if it shows nothing yet.
+    /// The height that the follower shows. `None` if it shows nothing yet.
     pub(crate) height: Option<u64>,
-    /// The revision that it shows. Pending edits create new ones at the same height.
+    /// The revision that the follower shows. Pending edits create new revisions at the same height.
     pub(crate) revision: Revision,
-    /// What blocks it at the moment.
+    /// The error that blocks the follower at the moment.
     trouble: Option<Trouble>,
 }
 
@@ -40,7 +43,7 @@ impl Followed {
     }
 
     /// The same progress, but blocked by `error`, in the library at `root`.
-    pub fn held_up(&self, error: &LibraryError, root: &Path) -> Self {
+    pub fn blocked_by(&self, error: &LibraryError, root: &Path) -> Self {
         // A thread that dies because of a full disk does not report the cause.
         let full = error.code() == Code::DiskFull || has_no_room(root);
         let trouble = if full {
@@ -57,13 +60,13 @@ impl Followed {
 }
 
 impl Followed {
-    /// Whether a full disk blocks it.
+    /// Whether a full disk blocks the follower.
     pub(crate) fn is_out_of_room(&self) -> bool {
         matches!(self.trouble, Some(Trouble::DiskFull))
     }
 }
 
-/// Whether the disk is full.
+/// Finds out whether the library's disk is full, by writing a temporary file.
 fn has_no_room(root: &Path) -> bool {
     let probe = root.join(".room");
     let written = std::fs::write(&probe, [0; PROBE_BYTES]);
@@ -72,19 +75,20 @@ fn has_no_room(root: &Path) -> bool {
     written.is_err_and(|error| is_disk_full(&error))
 }
 
-/// Waits until `what` is `there`. Returns an error while it is blocked.
+/// Waits until a follower's progress satisfies `is_reached`, and fails if the follower is blocked before that. `what`
+/// names the follower in the error.
 pub async fn wait_for(
     mut followed: watch::Receiver<Followed>,
-    there: impl Fn(&Followed) -> bool,
+    is_reached: impl Fn(&Followed) -> bool,
     what: &'static str,
     root: &Path,
 ) -> Result<()> {
     let now = followed
-        .wait_for(|now| there(now) || now.trouble.is_some())
+        .wait_for(|now| is_reached(now) || now.trouble.is_some())
         .await
         .map_err(|_| LibraryError::Closing)?;
     match &now.trouble {
-        Some(_) if there(&now) => Ok(()),
+        Some(_) if is_reached(&now) => Ok(()),
         None => Ok(()),
         Some(Trouble::DiskFull) => Err(LibraryError::BehindFull {
             what,

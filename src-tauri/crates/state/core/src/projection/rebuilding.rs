@@ -19,9 +19,9 @@ use crate::projection::replay::{self, Replayed};
 /// How far the work is: in blocks for the catalogue, in bytes for a move of the library, otherwise in photos.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// How many are done.
+    /// How many units are done.
     pub done: u64,
-    /// How many there are to do.
+    /// How many units there are in all.
     pub of: u64,
 }
 
@@ -34,10 +34,11 @@ pub enum Rebuilding {
     Index(Progress),
 }
 
-/// Takes the reports. It gets none if there is little to do.
+/// Receives the progress while a library opens. It gets no report if there is little to do.
 pub type Reporter = watch::Sender<Option<Rebuilding>>;
 
-/// Opens the index, and empties it if it is from another history. A block that the ledger lacks proves nothing.
+/// Opens the index, and empties it if it was built from another history of the ledger. If the ledger lacks the block
+/// that the index names, as during a repair, the index is kept.
 pub(crate) fn open_index(layout: &Layout, node: &Node) -> Result<Index> {
     let index = Index::open(&layout.index())?;
     if let Some(origin) = index.origin()
@@ -52,8 +53,10 @@ pub(crate) fn open_index(layout: &Layout, node: &Node) -> Result<Index> {
     Ok(index)
 }
 
-/// Brings the catalogue to the chain's tip. If that takes several transactions, the index follows on another thread
-/// meanwhile, and is returned. It may still be behind then.
+/// Brings the catalogue to the chain's tip.
+///
+/// If that takes several transactions, the index is opened and follows on another thread meanwhile. It is then
+/// returned, and may still be behind the catalogue.
 pub(crate) fn catch_up(
     layout: &Layout,
     node: &Node,
@@ -75,7 +78,7 @@ pub(crate) fn catch_up(
                         let follow = move || follow_early(layout, node, catalog, &news, has_ended);
                         (commits, scope.spawn(inheriting(follow)))
                     });
-                    // Otherwise it has yet to see an earlier commit, or has given up.
+                    // The send fails if the thread has not yet seen an earlier commit, or has stopped. Neither matters.
                     let _ = commits.try_send(());
                 }
                 _ => {}
@@ -91,7 +94,8 @@ pub(crate) fn catch_up(
     })
 }
 
-/// Errors are left to the next attempt, which reports them.
+/// Lets the index follow each commit of a long replay, until the replay ends. Errors are ignored, because the index's
+/// worker tries again and reports them.
 fn follow_early(
     layout: &Layout,
     node: &Node,

@@ -1,4 +1,5 @@
-//! Applies the blocks of the chain to a catalogue, in steps of bounded size.
+//! Applies the blocks of the chain to a catalogue. The blocks are read in steps of bounded size, so that replaying a
+//! ledger of many years needs little memory. Opening a library and each later update both use this.
 
 use kinfolio_catalog::{Catalog, FileHash};
 use kinfolio_node::{Batch, Block, Node};
@@ -20,8 +21,8 @@ pub(crate) enum Replayed {
     Committed,
 }
 
-/// Applies all blocks that `catalog` does not have yet, and reports its progress. Returns the photos that changed, up
-/// to one more than an event names.
+/// Applies all blocks that `catalog` does not have yet, and reports the progress. Returns the photos that changed. That
+/// list is cut to one more than [`PHOTOS_NAMED_MAX`], which tells the caller that there were too many to name.
 pub(crate) fn catch_up(
     node: &Node,
     catalog: &Catalog,
@@ -50,7 +51,7 @@ pub(crate) fn catch_up(
     }
 }
 
-/// The first of the blocks from `from` to `to`, as many as one step takes.
+/// Reads blocks from the height `from` on, up to and including `to`, but no more than one step may hold.
 pub fn next_blocks(node: &Node, from: u64, to: u64) -> Result<Vec<Block>> {
     let mut blocks = Vec::new();
     let mut bytes = 0;

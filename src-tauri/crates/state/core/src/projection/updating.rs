@@ -1,5 +1,9 @@
-//! Makes the next revision: the chain plus the pending edits on this device's disk, each exactly once. An edit stops
-//! being pending in the same revision in which its block appears.
+//! Brings the view that readers get up to date with the ledger. The catalogue's worker calls [`update`] after each
+//! change, and so does `writing/submit.rs` for an edit that stays pending.
+//!
+//! A revision consists of the chain plus the pending edits on this device's disk, each exactly once. So an edit stops
+//! being pending in the same revision in which its block appears. Otherwise a newly imported photo would vanish for a
+//! moment when its edit is decided, or the edit would be applied twice.
 
 use std::sync::atomic::Ordering;
 
@@ -12,10 +16,11 @@ use crate::error::{LibraryError, Result};
 use crate::event::{Event, PHOTOS_NAMED_MAX};
 use crate::projection::replay::{BYTES_PER_STEP, Replayed, catch_up, next_blocks};
 
-/// Shows everything that the ledger has now, and tells those who wait for it.
+/// Makes the view show everything that the ledger has now, wakes the tasks that wait for that, and publishes the
+/// events.
 pub async fn update(core: &Core) -> Result<()> {
     let here = core.clone();
-    // All of it runs to its end, even if the caller leaves.
+    // A blocking task runs to its end even if the caller is cancelled, so no new revision goes unannounced.
     core.tasks()
         .blocking(move || {
             let _alone = here.projection().updating.lock();
@@ -27,30 +32,32 @@ pub async fn update(core: &Core) -> Result<()> {
                 .follow_settings(&*here.copies().known_backup)?;
             let height = here.projection().notify_shown();
             if before != height {
-                here.tell(Event::Block {
+                here.emit(Event::Block {
                     height,
                     tip: here.node().tip().hash,
                 });
             }
+            // A change of the household's own places can change the place name of any photo.
             if places() != places_before {
-                here.tell(Event::Photos { height, ids: None });
+                here.emit(Event::Photos { height, ids: None });
             } else if !changed.is_empty() {
                 let ids = (changed.len() <= PHOTOS_NAMED_MAX).then_some(changed);
-                here.tell(Event::Photos { height, ids });
+                here.emit(Event::Photos { height, ids });
             }
             Ok(())
         })
         .await
 }
 
-/// Returns the photos that changed, or at least one more than an event names.
+/// Makes the next revision, and returns the photos that changed. A long list may be cut, but then it still has more
+/// than [`PHOTOS_NAMED_MAX`] entries.
 fn advance(core: &Core) -> Result<Vec<FileHash>> {
     let node = core.node();
     let catalog = &core.projection().catalog;
     let projection = core.projection();
     // A catalogue from another device stays at its height until it is verified, and has none of the pending edits.
-    let is_given = core.projection().verification.borrow().is_some();
-    if !is_given && node.has_new_history() {
+    let is_unverified = core.projection().verification.borrow().is_some();
+    if !is_unverified && node.has_new_history() {
         tracing::warn!(
             "rebuilding the catalogue and the index, because this device now follows another epoch"
         );
@@ -64,7 +71,8 @@ fn advance(core: &Core) -> Result<Vec<FileHash>> {
         node.acknowledge_new_history().map_err(LibraryError::Node)?;
     }
     let view = projection.view();
-    if !is_given && view.pending_batches() == 0 && *node.watch_pending().borrow() == 0 {
+    // The usual case: nothing is pending, so only new blocks are applied.
+    if !is_unverified && view.pending_batches() == 0 && *node.watch_pending().borrow() == 0 {
         drop(view);
         projection.lacks_pending.store(false, Ordering::Release);
         return catch_up(node, catalog, |replayed| match replayed {
@@ -79,19 +87,22 @@ fn advance(core: &Core) -> Result<Vec<FileHash>> {
     };
     let new = waiting(view.pending_positions()?)?;
     // A ledger under repair is shorter than its catalogue for a while, and does not know what that already contains.
-    if !is_given && view.height() > Some(new.height) {
+    if !is_unverified && view.height() > Some(new.height) {
         projection.lacks_pending.store(true, Ordering::Release);
         return Ok(Vec::new());
     }
+    // The chain has not grown and no pending batch has gone, so the new batches may fit on top of the view.
     let only_adds = view.height() == Some(new.height)
         && view.pending_batches() + new.batches.len() as u64 == new.total as u64;
-    if (is_given || only_adds) && new.batches.is_empty() {
+    if (is_unverified || only_adds) && new.batches.is_empty() {
         projection.lacks_pending.store(false, Ordering::Release);
         return Ok(Vec::new());
     }
     let mut update = catalog.update()?;
-    let fits = |batches: &[Batch]| Ok(is_given || view.can_append(batches)?);
-    if !((is_given || only_adds) && append(core, &mut update, &new, fits)?) {
+    let fits = |batches: &[Batch]| Ok(is_unverified || view.can_append(batches)?);
+    let is_appended = (is_unverified || only_adds) && append(core, &mut update, &new, fits)?;
+    if !is_appended {
+        // Drop all pending edits, apply the new blocks, and apply the pending edits again in their order.
         let all = waiting(Positions::new())?;
         update.drop_pending()?;
         while update.next_height() <= all.height {
@@ -113,7 +124,8 @@ fn advance(core: &Core) -> Result<Vec<FileHash>> {
     Ok(changed)
 }
 
-/// Applies pending batches while they fit. Returns whether all did.
+/// Applies pending batches in steps of bounded size, as long as `fits` accepts each step. Returns whether all were
+/// applied.
 fn append(
     core: &Core,
     update: &mut Update<'_>,
@@ -144,8 +156,10 @@ fn append(
     Ok(true)
 }
 
-/// Makes the catalogue's state the next revision. The ledger hears of it first, so that no edit of a pending photo is
-/// written without naming it.
+/// Makes the catalogue's current state the view that readers get.
+///
+/// The node first learns which pending edits the view shows, because each new edit has to name the pending edits that
+/// its author had seen. Otherwise a tag on a pending photo could be ordered before the edit that adds the photo.
 fn publish(core: &Core) -> Result<()> {
     let next = core.projection().view().next(&core.projection().catalog)?;
     if next.pending_batches() > 0 {

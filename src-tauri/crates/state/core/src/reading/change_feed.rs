@@ -1,4 +1,5 @@
-//! Which photos have changed since a height, for programs that follow the library.
+//! Lists the photos that have changed since a height of the ledger, page by page. A program that follows the library
+//! passes the height of its last page to get the next page.
 
 use kinfolio_catalog::FileHash;
 

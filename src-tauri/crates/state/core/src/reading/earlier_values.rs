@@ -1,4 +1,10 @@
-//! The earlier metadata of a photo, from files and from people, without changes that were undone.
+//! Reads from a photo's history which details it has ever had, from files and from people. Changes that were undone are
+//! left out.
+//!
+//! Imports use this to respect what people have done. For example, somebody removes the tag *Work* from a photo, and
+//! then imports the same file again, which still contains the tag. The photo's record alone would look as if the tag
+//! were new, but [`Past`] knows that it was removed. Exports use it to find the values in a file that the photo has
+//! lost.
 
 use std::collections::BTreeSet;
 
@@ -10,22 +16,23 @@ use crate::error::Result;
 
 /// The earlier metadata of one photo.
 pub struct Past {
-    /// The metadata of the file that was added.
+    /// The metadata with which the photo's first version was added.
     file: PhotoChange,
     /// The later changes, oldest first.
-    later: Vec<Later>,
+    later: Vec<LaterChange>,
 }
 
-enum Later {
-    /// From a person.
+enum LaterChange {
+    /// A change by a person.
     Change(Box<PhotoChange>),
-    /// From a file that was imported again, or that has changed.
+    /// A change from a file that was imported again, or that has changed.
     Found(Box<PhotoChange>),
+    /// One of the photo's labels was renamed or deleted.
     Moved(LabelRename),
 }
 
 impl Past {
-    /// Reads it from the photo's history.
+    /// Reads the history of the photo with the file `id`.
     pub fn of(view: &View, id: &FileHash) -> Result<Self> {
         let history = view.history(id)?;
         let undone: BTreeSet<_> = history
@@ -35,16 +42,16 @@ impl Past {
                 _ => None,
             })
             .collect();
-        let stands = history.into_iter();
-        let stands = stands.filter(|entry| !undone.contains(&entry.edit));
-        let later = stands.filter_map(|entry| match entry.what {
-            HistoryEvent::Changed { change, .. } => Some(Later::Change(change)),
-            HistoryEvent::Found(change) => Some(Later::Found(change)),
-            HistoryEvent::FileChanged(change) => Some(Later::Found(Box::new(PhotoChange {
+        let in_effect = history.into_iter();
+        let in_effect = in_effect.filter(|entry| !undone.contains(&entry.edit));
+        let later = in_effect.filter_map(|entry| match entry.what {
+            HistoryEvent::Changed { change, .. } => Some(LaterChange::Change(change)),
+            HistoryEvent::Found(change) => Some(LaterChange::Found(change)),
+            HistoryEvent::FileChanged(change) => Some(LaterChange::Found(Box::new(PhotoChange {
                 sidecar: Some(change.sidecar.clone()).filter(|sidecar| !sidecar.is_empty()),
                 ..change.difference()
             }))),
-            HistoryEvent::Relabelled(moved) => Some(Later::Moved(moved)),
+            HistoryEvent::Relabelled(moved) => Some(LaterChange::Moved(moved)),
             _ => None,
         });
         let first = view.versions(id)?[0];
@@ -54,33 +61,34 @@ impl Past {
         })
     }
 
-    /// Whether a user or a file's text metadata ever set a value. The date and the position in the
-    /// file itself do not count: they are measured, and later corrections replace them.
-    pub fn said(&self, so: impl Fn(&PhotoChange) -> bool) -> bool {
-        let words = PhotoChange {
+    /// Whether `matches` accepts any change by a person or a file, including the metadata with which the photo was
+    /// added. The date and the position in that first file do not count: they are measurements, and later corrections
+    /// replace them.
+    pub fn said(&self, matches: impl Fn(&PhotoChange) -> bool) -> bool {
+        let without_measurements = PhotoChange {
             taken_at: None,
             position: None,
             ..self.file.clone()
         };
-        so(&words) || self.changes().any(so)
+        matches(&without_measurements) || self.changes().any(matches)
     }
 
-    /// Whether a user ever set a value.
-    pub fn was_set_by_hand(&self, so: impl Fn(&PhotoChange) -> bool) -> bool {
+    /// Whether `matches` accepts any change by a person.
+    pub fn was_set_by_hand(&self, matches: impl Fn(&PhotoChange) -> bool) -> bool {
         let mut later = self.later.iter();
-        later.any(|later| matches!(later, Later::Change(change) if so(change)))
+        later.any(|later| matches!(later, LaterChange::Change(change) if matches(change)))
     }
 
-    /// Like `said`, but includes the date and the position in the file itself.
-    pub fn knew(&self, so: impl Fn(&PhotoChange) -> bool) -> bool {
-        so(&self.file) || self.changes().any(so)
+    /// As [`Past::said`], but the date and the position in the first file count too.
+    pub fn knew(&self, matches: impl Fn(&PhotoChange) -> bool) -> bool {
+        matches(&self.file) || self.changes().any(matches)
     }
 
-    /// The new labels that the photo gets: under their current names, and without those that a user
-    /// has removed.
-    pub fn new_labels(&self, list: LabelKind, told: &[String], has: &[String]) -> Vec<String> {
+    /// Those of the labels `found` in a file that the photo should get: under their current names, without those that
+    /// were removed from it, and without those that it already `has`.
+    pub fn new_labels(&self, list: LabelKind, found: &[String], has: &[String]) -> Vec<String> {
         let mut new = Vec::new();
-        for label in told.iter().filter_map(|label| self.label_now(list, label)) {
+        for label in found.iter().filter_map(|label| self.label_now(list, label)) {
             if !has.contains(&label) && !new.contains(&label) {
                 new.push(label);
             }
@@ -91,21 +99,21 @@ impl Past {
     /// The current name of a label that the photo had; `None` if it was removed.
     pub fn label_now(&self, list: LabelKind, label: &str) -> Option<String> {
         let mut label = label.to_owned();
-        let mut is_off = false;
+        let mut is_removed = false;
         for later in &self.later {
             match later {
-                Later::Change(change) | Later::Found(change) => {
-                    is_off |= change.removes(list).contains(&label);
-                    is_off &= !change.adds(list).contains(&label);
+                LaterChange::Change(change) | LaterChange::Found(change) => {
+                    is_removed |= change.removes(list).contains(&label);
+                    is_removed &= !change.adds(list).contains(&label);
                 }
-                Later::Moved(moved) if moved.list == list && moved.affects(&label) => {
-                    is_off |= moved.to.is_none();
+                LaterChange::Moved(moved) if moved.list == list && moved.affects(&label) => {
+                    is_removed |= moved.to.is_none();
                     label = moved.renamed(&label).unwrap_or(label);
                 }
-                Later::Moved(_) => {}
+                LaterChange::Moved(_) => {}
             }
         }
-        (!is_off).then_some(label)
+        (!is_removed).then_some(label)
     }
 
     /// The better photo, if this one was last moved to the trash as its copy.
@@ -122,19 +130,19 @@ impl Past {
         all.last()
     }
 
-    /// What the photo's files and sidecars said, oldest first.
+    /// The values from the photo's files and sidecars, oldest first.
     pub fn said_by_files(&self) -> impl Iterator<Item = &PhotoChange> {
         let later = self.later.iter().filter_map(|later| match later {
-            Later::Found(change) => Some(&**change),
-            Later::Change(_) | Later::Moved(_) => None,
+            LaterChange::Found(change) => Some(&**change),
+            LaterChange::Change(_) | LaterChange::Moved(_) => None,
         });
         std::iter::once(&self.file).chain(later)
     }
 
     fn changes(&self) -> impl Iterator<Item = &PhotoChange> {
         self.later.iter().filter_map(|later| match later {
-            Later::Change(change) | Later::Found(change) => Some(&**change),
-            Later::Moved(_) => None,
+            LaterChange::Change(change) | LaterChange::Found(change) => Some(&**change),
+            LaterChange::Moved(_) => None,
         })
     }
 }

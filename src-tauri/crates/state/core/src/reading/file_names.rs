@@ -1,4 +1,6 @@
-//! Finds photos by their file names, as users type them in a terminal.
+//! Finds photos by their file names, such as `IMG_1.jpg` or `holiday/IMG_1.jpg` as a user types them in a terminal.
+//!
+//! The search index finds the candidates by the words of the name, and their records are then compared exactly.
 
 use std::collections::HashSet;
 
@@ -14,7 +16,7 @@ use crate::reading::selection::too_many;
 
 /// A name without an extension may be a common word. If more photos than this match it, it is not
 /// treated as a file name.
-const LOOKED_AT_MAX: u64 = 20_000;
+const CANDIDATES_MAX: u64 = 20_000;
 
 /// The result for one name.
 #[derive(Clone, Debug, Default)]
@@ -59,11 +61,11 @@ pub async fn find_by_name(
     let look = move || {
         let view = here.view();
         let look = |name: &String| {
-            let mut find_by_name = Wanted::read(name).look_up(&here, &view)?;
+            let mut matches = WantedPath::read(name).look_up(&here, &view)?;
             if let Some(only) = &only {
-                find_by_name.photos.retain(|one| only.contains(&one.id));
+                matches.photos.retain(|photo| only.contains(&photo.id));
             }
-            Ok(find_by_name)
+            Ok(matches)
         };
         names.iter().map(look).collect()
     };
@@ -72,12 +74,13 @@ pub async fn find_by_name(
 
 /// The photos whose files have this name.
 pub fn named(core: &Core, view: &View, name: &str) -> Result<Vec<PhotoFile>> {
-    let found = Wanted::read(name).look_up(core, view)?;
-    let ids: Vec<_> = found.photos.iter().map(|one| one.id).collect();
+    let found = WantedPath::read(name).look_up(core, view)?;
+    let ids: Vec<_> = found.photos.iter().map(|photo| photo.id).collect();
     Ok(view.photos(&ids)?)
 }
 
-/// The same among the photos of one day. That stays quick for a name that thousands have, such as `image.jpg`.
+/// As [`named`], but only among the photos taken on `day`. That stays quick for a name that thousands of photos have,
+/// such as `image.jpg`.
 pub fn named_on(core: &Core, view: &View, name: &str, day: WallTime) -> Result<Vec<PhotoFile>> {
     let day = String::from_iter(day.to_string().chars().take(10));
     let Some(query) = phrase_with(name, &format!("taken:{day}")) else {
@@ -110,50 +113,55 @@ fn phrase_with(words: &str, condition: &str) -> Option<Query> {
 
 /// A file name and the folders before it, as far as they are given.
 #[derive(Debug, PartialEq)]
-struct Wanted {
+struct WantedPath {
     name: String,
     folders: Vec<String>,
 }
 
-impl Wanted {
+impl WantedPath {
     fn read(path: &str) -> Self {
         let mut parts: Vec<_> = path.split(std::path::is_separator).collect();
         let name = parts.pop().unwrap_or_default();
-        // It is unknown where `..` leads.
+        // It is unknown where `..` leads, so only the folders after the last `..` count.
         let after = parts.iter().rposition(|part| *part == "..");
-        let told = parts.drain(after.map_or(0, |at| at + 1)..);
-        let folders = told.filter(|part| !part.is_empty() && *part != ".");
+        let usable = parts.drain(after.map_or(0, |at| at + 1)..);
+        let folders = usable.filter(|part| !part.is_empty() && *part != ".");
         Self {
             name: name.to_owned(),
-            folders: folders.map(|part| alike(&escaped(part.as_ref()))).collect(),
+            folders: folders
+                .map(|part| normalized(&escaped(part.as_ref())))
+                .collect(),
         }
     }
 
     fn look_up(&self, core: &Core, view: &View) -> Result<FileNameMatches> {
-        let mut find_by_name = FileNameMatches::default();
+        let mut matches = FileNameMatches::default();
         let Some(query) = phrase(&self.name) else {
-            return Ok(find_by_name);
+            return Ok(matches);
         };
-        let names = [alike(&self.name), alike(&escaped(self.name.as_ref()))];
+        let names = [
+            normalized(&self.name),
+            normalized(&escaped(self.name.as_ref())),
+        ];
         let mut cursor: Option<String> = None;
         loop {
             let index = &core.projection().index;
             let limit = SEARCH_LIMIT_MAX as usize;
             let page = index.search(view, &query, Sort::Newest, cursor.as_deref(), limit)?;
-            if page.total > LOOKED_AT_MAX && !self.name.contains('.') {
-                return Ok(find_by_name);
+            if page.total > CANDIDATES_MAX && !self.name.contains('.') {
+                return Ok(matches);
             }
             for photo in view.photos(&page.ids)? {
                 if !self.fits(&photo) || !view.contains_unpurged(&photo.id)? {
                     continue;
                 }
-                if names.contains(&alike(&photo.name)) {
-                    find_by_name.photos.push(Named {
+                if names.contains(&normalized(&photo.name)) {
+                    matches.photos.push(Named {
                         id: photo.id,
                         trashed: photo.trashed,
                     });
                 } else if folded(&photo.name) == folded(&self.name) {
-                    find_by_name.similar = Some(photo.name);
+                    matches.similar = Some(photo.name);
                 }
             }
             cursor = page.next;
@@ -161,25 +169,25 @@ impl Wanted {
                 break;
             }
         }
-        find_by_name.photos.sort_unstable_by_key(|one| one.id);
-        if !find_by_name.photos.is_empty() {
-            find_by_name.similar = None;
+        matches.photos.sort_unstable_by_key(|photo| photo.id);
+        if !matches.photos.is_empty() {
+            matches.similar = None;
         }
-        Ok(find_by_name)
+        Ok(matches)
     }
 
     /// Whether the photo's folder may be the requested one. Only the part below the imported folder
     /// is known.
     fn fits(&self, photo: &PhotoFile) -> bool {
         let folders = photo.folder.split('/').filter(|part| !part.is_empty());
-        let folders: Vec<_> = folders.map(alike).collect();
+        let folders: Vec<_> = folders.map(normalized).collect();
         folders.ends_with(&self.folders) || self.folders.ends_with(&folders)
     }
 }
 
 /// Normalises a name, so that names that the local file system treats as the same are equal.
 /// Systems encode `é` in two different ways.
-fn alike(name: &str) -> String {
+fn normalized(name: &str) -> String {
     let name: String = name.nfc().collect();
     if cfg!(any(windows, target_os = "macos")) {
         name.to_lowercase()
@@ -195,7 +203,7 @@ mod tests {
     #[test]
     fn a_path_is_split_into_a_file_name_and_folders() {
         let check = |path: &str, name: &str, folders: &[&str]| {
-            let wanted = Wanted::read(path);
+            let wanted = WantedPath::read(path);
             assert_eq!(
                 (wanted.name.as_str(), wanted.folders),
                 (name, owned(folders))

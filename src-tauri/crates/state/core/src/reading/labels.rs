@@ -1,4 +1,5 @@
-//! Reads the household's tags, albums and people.
+//! Reads the household's labels, which are its tags, albums and people: their lists, their spellings, and which albums
+//! have links.
 
 use std::cell::LazyCell;
 use std::collections::{BTreeMap, HashMap, HashSet};
@@ -39,31 +40,37 @@ pub fn shared_albums(view: &View) -> Result<BTreeMap<String, Album>> {
     Ok(albums)
 }
 
-/// Labels in the household's spelling: `Sea` for `sea`, if the household has only the former. A
-/// search could not tell the two apart.
+/// Gives labels the spelling that the household already uses, and removes duplicates. For example, `sea` becomes `Sea`
+/// if the household has only `Sea`. A search could not distinguish the two.
 pub fn as_known(view: &View, list: LabelKind, labels: Vec<String>) -> Result<Vec<String>> {
     if labels.is_empty() {
         return Ok(labels);
     }
     let known = view.labels(list)?;
-    let exact: HashSet<_> = known.iter().map(|one| one.name.as_str()).collect();
+    let exact: HashSet<_> = known
+        .iter()
+        .map(|existing| existing.name.as_str())
+        .collect();
     // Reversed, so that the first of several spellings stays.
-    let by_folded = known.iter().rev().map(|one| (folded(&one.name), one));
+    let by_folded = known
+        .iter()
+        .rev()
+        .map(|existing| (folded(&existing.name), existing));
     let by_folded = LazyCell::new(|| by_folded.collect::<HashMap<_, _>>());
     let as_known = |label: String| {
         if exact.contains(label.as_str()) {
             return label;
         }
         let alike = by_folded.get(&folded(&label));
-        alike.map_or(label, |one| one.name.clone())
+        alike.map_or(label, |existing| existing.name.clone())
     };
     let mut labels: Vec<_> = labels.into_iter().map(as_known).collect();
-    let mut met = HashSet::new();
-    labels.retain(|label| met.insert(label.clone()));
+    let mut seen = HashSet::new();
+    labels.retain(|label| seen.insert(label.clone()));
     Ok(labels)
 }
 
-/// The same for one label.
+/// As [`as_known`], for one label.
 pub async fn known(core: &Core, list: LabelKind, label: String) -> Result<String> {
     let asked = vec![label.clone()];
     let found = core.read(move |view| as_known(view, list, asked));

@@ -1,4 +1,4 @@
-//! What the library knows about one photo.
+//! Reads one photo's record and the name of its place, and checks whether a caller may get the content of a file.
 
 use kinfolio_catalog::{DeviceId, FileHash, PhotoFile, View};
 use kinfolio_stores::PreviewSize;
@@ -28,7 +28,8 @@ pub async fn photo(core: &Core, id: FileHash) -> Result<At<WithDeviceNames<Photo
     core.read_at(move |catalog| {
         let what = catalog.photo(&id)?;
         let mut what = what.ok_or(LibraryError::PhotoUnknown { id })?;
-        // The importing device made no preview, for example without ffmpeg. This one has made it since.
+        // The importing device made no preview, for example because it lacks ffmpeg. This device has made one since, so
+        // the warning is out of date.
         if what.metadata.thumbhash.is_empty() && preview.is_file() {
             let warnings = &mut what.metadata.warnings;
             warnings.retain(|warning| !warning.sentence().starts_with("no preview:"));
@@ -63,8 +64,9 @@ pub fn expect_content(view: &View, file: &PhotoFile) -> Result<()> {
     Ok(())
 }
 
-/// The own place, town or landmark where a photo was taken, with its region and country. Without a position, it is
-/// what a person has typed, or the area of its trip. `None` on the open sea, and if nothing is known.
+/// The name of the place where a photo was taken: one of the household's own places, a town or a landmark, with its
+/// region and country. For a photo without a position, it is the place that a person has typed, or the area of its
+/// trip. `None` on the open sea, and if nothing is known.
 pub fn place(photo: &PhotoFile) -> Option<String> {
     let Some(at) = photo.position else {
         let of_trip = || kinfolio_search::place_of_trip(photo.trip_area?).name(None);

@@ -1,4 +1,13 @@
-//! Searches for photos, and the data for the map.
+//! Runs searches, for the UI and the API as well as for the gate, and reads the data for the map.
+//!
+//! The crate `search` has the query language and the index. This module adds what the index does not know. A query goes
+//! through these steps:
+//!
+//! 1. `spelled_out` replaces phrases such as "added this week" by fields.
+//! 2. [`parse`] parses the text, and checks its custom fields against the household's settings.
+//! 3. `interpret_words` finds out which words are people, tags, albums or places of this library.
+//! 4. `resolve` adds the safety of copies and the findings of recognition.
+//! 5. The index runs the query.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -21,7 +30,7 @@ pub use kinfolio_search::{
 /// Most photos on one page.
 pub const SEARCH_LIMIT_MAX: u32 = 20_000;
 
-/// Searches in the index and in what was recognised; clones share both.
+/// What a search needs: the library, and the findings of recognition. Clones share both.
 #[derive(Clone, derive_more::Deref)]
 pub struct Searcher {
     #[deref]
@@ -73,7 +82,7 @@ pub struct Found {
     pub total: u64,
     /// The photos on this page.
     pub photos: Vec<PhotoFile>,
-    /// For each of them, the files that belong to it. Empty unless the search was for whole photos.
+    /// For each of `photos`, the files that belong to it. Empty unless the search was for whole photos.
     pub parts: Vec<Vec<Part>>,
     /// The cursor for the next page, if there is one.
     pub next: Option<String>,
@@ -93,13 +102,13 @@ pub struct Found {
 /// The query is invalid ([`LibraryError::BadQuery`] says where and why), or the index fails.
 pub async fn search(searcher: &Searcher, mut wanted: Wanted) -> Result<Found> {
     wanted.query = spelled_out(searcher, &wanted.query, wanted.forms);
-    let query = read_wanted(searcher, &wanted).await?;
+    let query = parse_request(searcher, &wanted).await?;
     let query = resolve(searcher, query, &wanted.query).await?;
     page(searcher, query, wanted).await
 }
 
-/// The photos that a model takes for what the query describes, the best first. They fit its names, dates and fields,
-/// and [`search`] does not find them.
+/// Searches by description: returns the photos that a model considers to show what the query describes, the best first.
+/// They match the query's names, dates and fields, and leave out the photos that [`search`] finds.
 ///
 /// # Errors
 /// As [`search`], and there may be no model.
@@ -107,18 +116,18 @@ pub async fn guesses(searcher: &Searcher, mut wanted: Wanted) -> Result<Found> {
     wanted.forms = true;
     wanted.query = spelled_out(searcher, &wanted.query, true);
     let text = &wanted.query;
-    let query = read_wanted(searcher, &wanted).await?;
+    let query = parse_request(searcher, &wanted).await?;
     let Some(guesses) = query.guesses(text) else {
         return Ok(Found::default());
     };
-    let exact = every(searcher, resolve(searcher, query, text).await?).await?;
+    let exact = all_ids(searcher, resolve(searcher, query, text).await?).await?;
     let guesses = resolve(searcher, guesses, text).await?.except(exact);
     wanted.sort.get_or_insert(Sort::Relevance);
     page(searcher, guesses, wanted).await
 }
 
-/// For a search that finds nothing: the parts without which it would find photos, and how many. Guesses count only
-/// `with_guesses`, because they take longer.
+/// For a search that finds nothing: the shorter queries that would find photos, each with its number of photos. The
+/// results of [`guesses`] count only if `with_guesses` is set, because they take longer.
 ///
 /// # Errors
 /// As [`search`].
@@ -128,7 +137,10 @@ pub async fn shorter(
     with_guesses: bool,
 ) -> Result<Vec<(Alternative, u64)>> {
     let mut helpful = Vec::new();
-    for shorter in read_wanted(searcher, wanted).await?.shorter(&wanted.query) {
+    for shorter in parse_request(searcher, wanted)
+        .await?
+        .shorter(&wanted.query)
+    {
         let wanted = Wanted {
             query: shorter.query.clone(),
             limit: 1,
@@ -146,7 +158,8 @@ pub async fn shorter(
     Ok(helpful)
 }
 
-/// A query as the search box means it, in which "added this week" and a phone's name stand for fields.
+/// Replaces phrases such as "added this week" and the names of phones by the fields that they stand for. That is done
+/// only for a query from the search box.
 fn spelled_out(core: &Core, text: &str, has_forms: bool) -> String {
     let is_of_box = text.starts_with("match:positions ") || has_forms && !text.contains("match:");
     if !is_of_box {
@@ -156,8 +169,8 @@ fn spelled_out(core: &Core, text: &str, has_forms: bool) -> String {
         settings(core)
             .tokens
             .into_values()
-            .filter(|one| one.scope.is_phone())
-            .map(|one| one.name)
+            .filter(|token| token.scope.is_phone())
+            .map(|token| token.name)
             .collect()
     };
     kinfolio_search::query::with_arrivals_spelled_out(text, local_now(core).date(), phones)
@@ -168,7 +181,8 @@ pub fn local_now(core: &Core) -> jiff::Zoned {
     kinfolio_environment::now().to_zoned(settings::zone(core, None))
 }
 
-async fn read_wanted(searcher: &Searcher, wanted: &Wanted) -> Result<Query> {
+/// Parses the query of a request, applies the request's options, and interprets the query's words.
+async fn parse_request(searcher: &Searcher, wanted: &Wanted) -> Result<Query> {
     let query = parse(searcher, &wanted.query)?;
     let query = if wanted.without_archive {
         query.without_archive()
@@ -181,9 +195,10 @@ async fn read_wanted(searcher: &Searcher, wanted: &Wanted) -> Result<Query> {
         query
     };
     searcher.projection().wait_for_initial_index().await?;
-    read(searcher, query, &wanted.query, wanted.of_whole_photos).await
+    interpret_words(searcher, query, &wanted.query, wanted.of_whole_photos).await
 }
 
+/// Runs a resolved query, and reads the records of one page of its results.
 async fn page(searcher: &Searcher, query: Query, wanted: Wanted) -> Result<Found> {
     let here = searcher.clone();
     searcher
@@ -232,17 +247,17 @@ pub fn parse(core: &Core, text: &str) -> Result<Query> {
     let now = local_now(core);
     let query = Query::typed(text, now.date()).map_err(LibraryError::BadQuery)?;
     let query = query.at_offset(1_000 * i64::from(now.offset().seconds()));
-    let wrong = |at, said| Err(LibraryError::BadQuery(QueryError { at, said }));
+    let wrong = |at, message| Err(LibraryError::BadQuery(QueryError { at, said: message }));
     let fields = settings(core).fields;
     for (at, key, asked) in query.own_fields() {
         let mut known = fields.iter();
         let Some((name, of)) = known.find(|(name, _)| folded(name) == key) else {
             let names = fields.into_keys().collect::<Vec<_>>().join(", ");
-            let said = match names.as_str() {
+            let message = match names.as_str() {
                 "" => messages::NO_FIELDS.with("field", key),
                 names => messages::NO_FIELD.with("field", key).with("fields", names),
             };
-            return wrong(at, said);
+            return wrong(at, message);
         };
         let holds = match of {
             FieldType::Number if !asked.number => messages::NUMBERS,
@@ -289,9 +304,9 @@ pub async fn clusters(
                 .index
                 .clusters(&view, &query, zoom)?
                 .into_iter();
-            let clusters = clusters.map(|one| {
-                view.adjustments(&one.newest)
-                    .map(|adjustments| (one, adjustments))
+            let clusters = clusters.map(|cluster| {
+                view.adjustments(&cluster.newest)
+                    .map(|adjustments| (cluster, adjustments))
             });
             Ok(Clusters {
                 height: view.height().unwrap_or(0),
@@ -347,8 +362,8 @@ async fn names(core: &Core, of: Named) -> Result<Vec<(String, u64)>> {
     core.tasks().blocking(read).await
 }
 
-/// Notes what the words of a parsed query are in this library.
-async fn read(
+/// Notes in a parsed query which of its words are people, tags, albums or places of this library.
+async fn interpret_words(
     searcher: &Searcher,
     query: Query,
     text: &str,
@@ -371,9 +386,10 @@ async fn read(
     searcher.read(know).await
 }
 
-/// Adds what the index does not know.
+/// Adds to a query what the index does not know: the safety of copies, and the findings of recognition.
 async fn resolve(searcher: &Searcher, query: Query, text: &str) -> Result<Query> {
     let query = safety::resolve(searcher, query).await?;
+    // Recognition gets the text as it was typed, without the options in front.
     let text = text
         .trim_start_matches("match:forms ")
         .trim_start_matches("match:trips ")
@@ -382,6 +398,7 @@ async fn resolve(searcher: &Searcher, query: Query, text: &str) -> Result<Query>
     searcher.findings.add_to(query, text).await
 }
 
+/// Takes the text of a query through all steps before the index runs it.
 async fn prepare(
     searcher: &Searcher,
     text: &str,
@@ -390,15 +407,19 @@ async fn prepare(
     new_versions: BTreeMap<FileHash, FileHash>,
 ) -> Result<Query> {
     let text = &spelled_out(searcher, text, false);
-    let mut query = read(searcher, parse(searcher, text)?, text, of_whole_photos).await?;
+    let mut query =
+        interpret_words(searcher, parse(searcher, text)?, text, of_whole_photos).await?;
+    // The former names of places go with the rules of the version that used them.
     if naming != Naming::Current {
         query.allow_all_typos();
     }
     resolve(searcher, query.with_new_versions(new_versions), text).await
 }
 
-/// The files that `later` replaces by a new version with the same picture, each with that version. The version will get
-/// their findings. Without them, a photo would seem to leave the album `thing:dog` when a program writes a caption into
+/// Maps each file that the view `later` replaces by a new version with the same picture to that version, which will
+/// inherit the file's findings.
+///
+/// Without the findings, a photo would seem to leave the smart album `thing:dog` when a program writes a caption into
 /// its file, and the gate would let that caption through.
 fn new_versions(
     now: &View,
@@ -419,8 +440,9 @@ fn new_versions(
     Ok(replaced)
 }
 
-/// For each query, those of a few thousand photos that it would find if these were their records in `view`. A query
-/// that is not valid, as after the removal of a field, finds nothing.
+/// For each query, returns those of `photos` that it would find in `view`. The gate uses this for a trial, which the
+/// index does not contain. Pass at most a few thousand photos. An invalid query, as after the removal of a field, finds
+/// nothing.
 pub(crate) async fn matching(
     searcher: &Searcher,
     view: &View,
@@ -473,10 +495,11 @@ pub async fn all(searcher: &Searcher, text: &str, of_whole_photos: bool) -> Resu
         BTreeMap::new(),
     )
     .await?;
-    every(searcher, query).await
+    all_ids(searcher, query).await
 }
 
-async fn every(searcher: &Searcher, query: Query) -> Result<Vec<FileHash>> {
+/// All photos that a resolved query finds, newest first.
+async fn all_ids(searcher: &Searcher, query: Query) -> Result<Vec<FileHash>> {
     let here = searcher.clone();
     searcher
         .tasks()

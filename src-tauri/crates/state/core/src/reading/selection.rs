@@ -1,4 +1,5 @@
-//! The photos that a request is about: listed by id, or found by a search.
+//! Turns a [`Selection`], which names the photos of a request by their ids or by a search, into a list of files. Edits,
+//! exports and other actions on many photos begin with this.
 
 use std::collections::HashSet;
 
@@ -66,6 +67,7 @@ pub async fn selected(searcher: &Searcher, selection: Selection) -> Result<Selec
         }
         Selection::Ids(ids) | Selection::WholePhotos(ids) => {
             too_many(ids.len() as u64)?;
+            // The id of an overwritten version keeps working, and means the photo's current version.
             let shown = |view: &View, id| {
                 Ok(if view.is_needless(&id)? {
                     view.current(&id)?

@@ -1,5 +1,5 @@
-//! Files that belong together, such as a Live Photo and its video. Lists show them as one, and an action on one of them
-//! can apply to all.
+//! Expands files to *whole photos*. What people call one photo can have several files, such as a Live Photo and its
+//! video. Lists show these files as one photo, and an action such as trashing can apply to all of them.
 
 use std::collections::HashSet;
 
@@ -11,9 +11,9 @@ use crate::error::Result;
 /// What people call one photo, as seen from one of its files.
 #[derive(Clone, Debug, Default)]
 pub struct WholePhoto {
-    /// All others, first the one that lists show.
+    /// The photo's other files. The file that lists show comes first, unless it is the given file.
     pub others: Vec<PhotoFile>,
-    /// Those that belong to this one.
+    /// The files that are parts of the given file.
     pub parts: Vec<Part>,
 }
 
@@ -45,16 +45,16 @@ pub struct SelectedFiles {
 /// The photos to which these files belong.
 pub async fn of(core: &Core, photos: Vec<FileHash>) -> Result<SelectedFiles> {
     let read = move |view: &View| {
-        let mut met = HashSet::with_capacity(photos.len());
+        let mut seen = HashSet::with_capacity(photos.len());
         let mut files = Vec::with_capacity(photos.len());
         let mut count = 0;
         for photo in photos {
-            if met.contains(&view.current(&photo)?) {
+            if seen.contains(&view.current(&photo)?) {
                 continue;
             }
             count += 1;
             let whole_photo = view.files_of_photo(&photo)?;
-            files.extend(whole_photo.into_iter().filter(|file| met.insert(*file)));
+            files.extend(whole_photo.into_iter().filter(|file| seen.insert(*file)));
         }
         Ok(SelectedFiles { files, count })
     };

@@ -1,4 +1,8 @@
-//! Makes sure that only one task at a time adds, downloads or deletes an original.
+//! A lock for each original, so that only one task at a time adds, downloads or deletes it.
+//!
+//! For example, a phone uploads a photo while an import reads the same file. Without the lock, both would find that the
+//! library lacks the photo, and both would add it. A task calls [`Claims::take`], and must call
+//! [`Claims::release`] when it is done.
 
 use std::collections::HashSet;
 
@@ -6,21 +10,20 @@ use kinfolio_catalog::FileHash;
 use parking_lot::Mutex;
 use tokio::sync::Notify;
 
-/// The originals that uploads and imports are adding right now, so that bytes that arrive twice at
-/// the same time are added once.
+/// The originals that a task is adding, downloading or deleting right now.
 #[derive(Debug, Default)]
-pub struct AddsInProgress {
+pub struct Claims {
     held: Mutex<HashSet<FileHash>>,
     released: Notify,
 }
 
-impl AddsInProgress {
-    /// Claims `id`. Returns false if another task is adding it.
+impl Claims {
+    /// Claims `id`. Returns false if another task has claimed it.
     pub fn take(&self, id: FileHash) -> bool {
         self.held.lock().insert(id)
     }
 
-    /// Releases `ids`: they are in the catalogue now, or were not added.
+    /// Releases the claims on `ids`, and wakes the tasks that wait.
     pub fn release(&self, ids: impl IntoIterator<Item = FileHash>) {
         let mut held = self.held.lock();
         for id in ids {
@@ -30,9 +33,10 @@ impl AddsInProgress {
         self.released.notify_waiters();
     }
 
-    /// Waits until no other task is adding `id`.
+    /// Waits until no task has a claim on `id`. This does not take the claim.
     pub async fn wait(&self, id: FileHash) {
         loop {
+            // Subscribe before the check, so that a release in between is not missed.
             let released = self.released.notified();
             if !self.held.lock().contains(&id) {
                 return;

@@ -1,15 +1,23 @@
-//! The folders from which this device reads originals in place, and the files in them.
+//! [`InPlace`] is this device's list of *folders in place*: people's own folders, whose files serve as originals
+//! without being copied into the library. `docs/reference/folders.md` describes the behaviour.
 //!
 //! These files are only ever read. The list has each [`Folder`] with its disk, and each file with its path inside its
 //! folder. So a folder that moves, or whose disk gets another letter, takes all its files along. An original can have
 //! several files. The ledger knows the folders and which originals are in place, but the paths of the files stay here.
 //!
-//! A file is trusted from the moment that it was hashed until the system reports another length or another time.
-//! Windows does not report a change that keeps both. Such a change is noticed when the whole file is read, and by the
-//! scrub.
+//! People can change their files at any time, so a file is *trusted* only from the moment that it was hashed until the
+//! system reports another length or another time. Windows does not report a change that keeps both. Such a change is
+//! noticed when the whole file is read, and by the scrub.
 //!
-//! This module finds out where folders and files are. What their absence means for the photos is decided in
-//! `ingest/in_place.rs`.
+//! This module finds out where folders and files are. `ingest/in_place.rs` decides what their absence means for the
+//! photos. The submodules add methods to `InPlace`:
+//!
+//! - `table` is the list in memory, and `journal` is the list on disk.
+//! - `adding` puts folders and files on the list, and `folder` decides the state of a folder.
+//! - `locating` finds each folder's disk. `files`, `probe` and `trace` check single files.
+//! - `search`, `likely` and `moving` find files and folders that have moved, and update the list.
+//! - `answers` and `destinations` deal with the questions to a person.
+//! - `shares` keeps a network share that hangs from blocking all of this.
 
 mod adding;
 mod answers;
@@ -55,19 +63,19 @@ pub use trace::Trace;
 pub struct InPlace {
     /// The library's own folder.
     library: PathBuf,
-    /// Never locked during I/O.
+    /// The list in memory. It is never locked during I/O.
     table: Mutex<Table>,
-    /// Locked before the table.
+    /// The list on disk. It is locked before `table`.
     log: Mutex<AppendLog>,
-    /// Held while files are searched or a person's answer is carried out, so that two of those do not move the same
-    /// files. Locked before all others.
+    /// Held while files are searched or a person's answer is carried out, so that two such operations do not move the
+    /// same files. It is locked before all other locks.
     searching: Mutex<()>,
     /// Held while folders are located, so that an earlier result never replaces a later one.
     locating: Mutex<()>,
     /// The roots of the disks that are there whenever Kinfolio runs.
     system_disks: OnceLock<Vec<PathBuf>>,
-    /// Never locked during I/O, and never before the table.
-    found: Mutex<Found>,
+    /// It is never locked during I/O, and never before `table`.
+    found: Mutex<Caches>,
     shares: Shares,
     arrivals: watch::Sender<u64>,
     file_news: watch::Sender<()>,
@@ -75,20 +83,21 @@ pub struct InPlace {
     stop: Cancel,
 }
 
-/// What this process has found out, and need not keep.
+/// The results of earlier checks and searches. They are kept only in memory.
 #[derive(Default)]
-struct Found {
-    /// The files that were hashed and were not what was looked for.
+struct Caches {
+    /// The hashes of the files that were read and have not become trusted, each with the file's state at that time.
+    /// This keeps a changed file from being hashed in every round.
     hashes: HashMap<PathBuf, (FileState, FileHash)>,
     /// The originals that the last search has not found, each with the files that it may have become.
     not_found: HashMap<FileHash, Vec<PathBuf>>,
-    /// The originals that somebody has asked for in vain.
+    /// The originals that somebody wanted to read while none of their files was unchanged.
     missed: HashSet<FileHash>,
     /// The files that had another content although the system reported no change.
     rotten: HashSet<PathKey>,
 }
 
-/// The same for all spellings of a path.
+/// A hash of a canonical path, and so the same for all spellings of the path.
 pub type PathKey = [u8; 16];
 
 impl InPlace {
@@ -115,12 +124,12 @@ impl InPlace {
         self.table.lock().files.contains_key(id)
     }
 
-    /// Whether no original was.
+    /// Whether no original was left in place.
     pub fn is_empty(&self) -> bool {
         self.table.lock().files.is_empty()
     }
 
-    /// All those originals.
+    /// All originals that were left in place.
     pub fn ids(&self) -> BTreeSet<FileHash> {
         self.table.lock().files.keys().copied().collect()
     }
@@ -135,7 +144,7 @@ impl InPlace {
         self.table.lock().files_in(folder).collect()
     }
 
-    /// The files with a mark. This is quick while there are none.
+    /// The files that have this mark. This is quick while there are none.
     pub fn marked(&self, mark: Mark) -> Vec<ListedFile> {
         let table = self.table.lock();
         let rows = table.folders.iter().filter(|(_, row)| row.count(mark) > 0);
@@ -165,29 +174,32 @@ impl InPlace {
         self.with_key(&key_of(path))
     }
 
-    /// The same by the key of the path.
+    /// As [`InPlace::at`], for a caller that has the key of the path.
     pub fn with_key(&self, key: &PathKey) -> Option<FileHash> {
         self.table.lock().by_path.get(key).copied()
     }
 
-    /// The same, if this device has ever read that original there. The ledger of a lost PC does not say which version
-    /// of a photo was in which folder, so another version at such a path is no change.
+    /// As [`InPlace::with_key`], but only if this device has ever read that original at the path.
+    ///
+    /// The paths of a lost PC's files are guessed from the ledger, which does not say which version of a photo was in
+    /// which folder. Another version at such a path does not mean that the file has changed.
     pub fn read_at(&self, key: &PathKey) -> Option<FileHash> {
         let table = self.table.lock();
         let id = table.by_path.get(key)?;
         let mut entries = table.files.get(id).into_iter().flatten();
-        let is_guessed =
-            entries.any(|one| one.key == *key && one.state == FileState::of_size(one.state.size));
+        // A guessed entry has only a length, and no times.
+        let is_guessed = entries
+            .any(|entry| entry.key == *key && entry.state == FileState::of_size(entry.state.size));
         (!is_guessed).then_some(*id)
     }
 
-    /// The folder that the photos of the files at this path are listed in, such as `Pictures/2019`. `None` if the path
-    /// is in no folder in place.
+    /// The folder under which the photo of the file at `path` is listed in the library, such as `Pictures/2019`. `None`
+    /// if the path is in no folder in place.
     pub fn listed_folder(&self, path: &Path) -> Option<String> {
         self.table.lock().listed_folder(path)
     }
 
-    /// The moves that the ledger does not have yet: the next one of each original.
+    /// The moves that the ledger does not have yet: the earliest move of each original.
     pub fn moves(&self) -> Vec<Move> {
         self.table.lock().next_moves()
     }
@@ -199,7 +211,9 @@ impl InPlace {
 
     /// Notes durably that these of the [`InPlace::moves`] are dealt with.
     pub fn forget_moves(&self, moves: &[Move]) -> Result<()> {
-        let steps = moves.iter().flat_map(|one| (0..one.steps).map(|_| one.id));
+        let steps = moves
+            .iter()
+            .flat_map(|moved| (0..moved.steps).map(|_| moved.id));
         self.write(steps.map(Record::MoveRecorded).collect())
     }
 
@@ -218,7 +232,7 @@ impl InPlace {
         self.arrivals.subscribe()
     }
 
-    /// Hashes a listed file now. Returns whether it is intact.
+    /// Hashes a listed file now, and updates whether it is trusted. Returns whether it is intact.
     pub fn is_intact(&self, file: &ListedFile) -> Result<bool> {
         self.found.lock().hashes.remove(&file.path);
         let hashed = self.hash(&self.disk_of(file), &file.path);
@@ -245,7 +259,7 @@ impl InPlace {
         self.write(files.iter().map(ListedFile::removed).collect())
     }
 
-    /// The same for files that were marked as deleted, unless they have come back since.
+    /// As [`InPlace::forget`], for files that were marked as deleted. A file that has come back since stays listed.
     pub fn forget_deleted(&self, files: &[ListedFile]) -> Result<()> {
         self.change(|table| {
             let listed = files.iter().filter_map(|file| table.current(file));
@@ -254,21 +268,23 @@ impl InPlace {
         })
     }
 
-    /// Takes files off the list that are gone from their folders, so that their photos leave those folders too.
+    /// Takes files off the list that are gone while their originals have other files. It also notes a [`Move`] without
+    /// a new path for each, so that the photos are no longer listed in those folders.
     pub fn forget_second_copies(&self, files: &[ListedFile]) -> Result<()> {
         let left = |file: &ListedFile| Record::Moved(Move::new(file.id, file.path.clone(), None));
         let records = files.iter().flat_map(|file| [left(file), file.removed()]);
         self.write(records.collect())
     }
 
-    /// Marks files as deleted, and lets their photos leave their folders.
+    /// Marks files as deleted, and notes a [`Move`] without a new path for each, so that their photos are no longer
+    /// listed in those folders.
     pub fn note_left(&self, files: &[ListedFile]) -> Result<()> {
         let left = |file: &ListedFile| Record::Moved(Move::new(file.id, file.path.clone(), None));
         self.write(files.iter().map(left).collect())?;
         self.mark(files, Mark::Deleted)
     }
 
-    /// Notes that nobody needs to be asked for a folder, because all its files are in other ones too.
+    /// Notes that all files of a folder are in other folders too, so that nobody is asked about it when it goes.
     pub fn supersede(&self, id: FolderId) -> Result<()> {
         self.change_folder(id, |folder| folder.has_successor = true)
     }
@@ -292,7 +308,8 @@ impl InPlace {
         self.change(|_| records)
     }
 
-    /// Writes the records that `decide` makes from the table. Nobody else changes the table in between.
+    /// The only way to change the list durably. `decide` makes records from the table, and these are written to the log
+    /// and then applied to the table. The log stays locked throughout, so no other records come in between.
     fn change(&self, decide: impl FnOnce(&Table) -> Vec<Record>) -> Result<()> {
         let mut log = self.log.lock();
         let table = self.table.lock();
@@ -303,7 +320,9 @@ impl InPlace {
         let encoded = journal::encode(&records, &table);
         drop(table);
         log.append(encoded)?;
-        let has_moves = records.iter().any(|one| matches!(one, Record::Moved(_)));
+        let has_moves = records
+            .iter()
+            .any(|record| matches!(record, Record::Moved(_)));
         let mut table = self.table.lock();
         let before = table.revision;
         records.into_iter().for_each(|record| table.apply(record));
@@ -323,7 +342,7 @@ impl InPlace {
     }
 }
 
-/// The key of a path. It asks the file system.
+/// The key of a path. This resolves the path in the file system, so it blocks.
 pub fn key_of(path: &Path) -> PathKey {
     key_of_real(path.canonicalize().as_deref().unwrap_or(path))
 }

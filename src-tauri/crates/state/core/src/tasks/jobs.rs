@@ -1,7 +1,7 @@
-//! The jobs of an open library: those that are running, and the latest finished ones.
+//! Keeps the list of one kind of *job*, which is work that a person has started, such as an import or an export.
 //!
-//! This module can find a job and wait until it is over. What a job does, and how it is stopped, is
-//! defined elsewhere.
+//! The list has the running jobs and the latest finished jobs, so that a client can still fetch a result after the end.
+//! This module only finds a job and waits for it. The feature that owns the list runs and stops its jobs.
 
 use parking_lot::Mutex;
 use tokio::sync::watch;
@@ -15,14 +15,14 @@ pub trait Job: Clone {
     /// Number of finished jobs of this kind that are remembered.
     const ENDED_MAX: usize;
 
-    /// Its id.
+    /// The job's id.
     fn id(&self) -> Self::Id;
 
     /// Whether the job is over.
     fn is_over(&self) -> bool;
 }
 
-/// The jobs of one kind, oldest first. `S` stops a job.
+/// The jobs of one kind, oldest first. `J` is a job's status, and `S` is the handle that stops a job.
 #[derive(Debug)]
 pub struct Jobs<J, S> {
     entries: Mutex<Vec<Entry<J, S>>>,

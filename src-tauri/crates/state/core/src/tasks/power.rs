@@ -11,6 +11,9 @@
 //! | `Optional` | runs | waits | runs |
 //!
 //! It also decides how many cores optional work may use, see [`Power::cores_for`].
+//!
+//! Without these rules, recognition would drain a laptop's battery, a first backup would use up a phone's hotspot, and
+//! a PC would fall asleep in the middle of that backup.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -34,7 +37,8 @@ const FIRST_ANSWER_TIME: Duration = Duration::from_secs(5);
 /// A person counts as using the app for this long after a request. Most pauses between two clicks are shorter.
 const IN_USE_TIME: Duration = Duration::from_secs(10);
 
-/// Optional work takes at most this part of the free memory, so that another program can start without swapping.
+/// Optional work takes at most the free memory divided by this number, so that another program can start without
+/// swapping.
 const MEMORY_PART: u64 = 3;
 
 /// With more cores, the models would mostly wait for the memory.
@@ -88,7 +92,7 @@ struct Shared {
 pub(crate) struct Situation {
     /// `None` until the system has answered.
     conditions: Option<Conditions>,
-    /// The conditions in spite of which a person has chosen to continue.
+    /// The conditions for which a person has chosen *Continue anyway*.
     overruled: Conditions,
 }
 
@@ -102,12 +106,14 @@ pub struct Cores {
 }
 
 impl Cores {
-    fn of(spare: Spare, bytes_each: u64, in_memory_now: usize, is_modest: bool) -> Self {
-        // Without its own memory, the work would see less of it with each core that it starts, and stop them again.
+    /// `bytes_each` is the memory that one core needs, and `in_memory_now` the number of cores that already have it.
+    fn of(spare: Spare, bytes_each: u64, in_memory_now: usize, saves_cores: bool) -> Self {
+        // Count the work's own memory as free. Otherwise each core that it starts would reduce the free memory, and it
+        // would stop the core again.
         let free_bytes = spare.memory_bytes + bytes_each * in_memory_now as u64;
         let fitting = free_bytes / MEMORY_PART / bytes_each.max(1);
         let in_memory = fitting.clamp(1, CORES_MAX as u64) as usize;
-        let wanted = spare.cores / if is_modest { 2 } else { 1 };
+        let wanted = spare.cores / if saves_cores { 2 } else { 1 };
         Self {
             working: wanted.clamp(1, in_memory),
             in_memory,
@@ -132,6 +138,7 @@ impl Situation {
     fn allows(self, work: Work) -> bool {
         match (work, self.conditions) {
             (Work::Essential | Work::Transfer, _) => true,
+            // The system has not answered yet, so the PC may be on the battery or on a hotspot.
             (_, None) => false,
             (Work::Optional, Some(now)) => !now.on_battery || self.overruled.on_battery,
             (Work::InternetTransfer, Some(now)) => !now.metered || self.overruled.metered,
@@ -142,7 +149,8 @@ impl Situation {
         self.conditions.is_some_and(|now| now.on_battery)
     }
 
-    /// A person's choice ends with its condition. Agreeing to one hotspot must not use up the data of the next.
+    /// Adopts new conditions. A person's choice to continue ends with its condition, because agreeing to one hotspot
+    /// must not use up the data of the next.
     fn change_to(&mut self, now: Conditions) {
         self.conditions = Some(now);
         self.overruled.on_battery &= now.on_battery;
@@ -174,7 +182,7 @@ impl Power {
         self.begin(work)
     }
 
-    /// Returns when running work has to stop.
+    /// Completes once this kind of work is no longer allowed, so that running work can stop.
     pub async fn forbids(&self, work: Work) {
         self.until(|situation| !situation.allows(work)).await;
     }
@@ -213,7 +221,7 @@ impl Power {
         )
     }
 
-    /// What it has decided.
+    /// The current conditions, and what waits because of them.
     pub fn status(&self) -> Status {
         let situation = *self.0.situation.borrow();
         let conditions = situation.conditions.unwrap_or_default();
@@ -233,12 +241,14 @@ impl Power {
         self.0.situation.subscribe()
     }
 
-    /// Follows the system until the library closes.
+    /// Starts the tasks that follow the system's conditions and keep the computer awake, until the library closes.
+    /// `is_node` is false for a short command.
     pub(crate) fn start(&self, tasks: &Tasks, is_node: bool) {
         let mut system = power::conditions();
         let power = self.clone();
         let adopt = move |now: Conditions| {
-            // Somebody has just typed a short command, and has nowhere to choose "Continue anyway".
+            // A short command ignores a metered network. Somebody has just typed it, and has nowhere to choose
+            // "Continue anyway".
             let metered = now.metered && is_node;
             power.change(|situation| situation.change_to(Conditions { metered, ..now }));
         };
@@ -256,7 +266,8 @@ impl Power {
         };
         tasks.spawn(tasks.closing().run_until_cancelled_owned(follow));
         let (power, mut wakings) = (self.clone(), power::wakings());
-        // The laptop may have woken on another hotspot, without any other network in between.
+        // The choice to continue ends with sleep, because the laptop may wake on another hotspot without any other
+        // network in between.
         let forget_choice = async move {
             while wakings.changed().await.is_ok() {
                 power.change(|situation| situation.overruled.metered = false);
@@ -270,7 +281,7 @@ impl Power {
         });
     }
 
-    /// Keeps the computer awake during each long transfer on mains power. On the battery that could drain it.
+    /// Keeps the computer awake during each long transfer on mains power. Staying awake on the battery could drain it.
     async fn keep_awake(&self) {
         loop {
             let _ = self
@@ -298,6 +309,7 @@ impl Power {
         }
     }
 
+    /// Completes once no transfer has run for `GAP_MAX`.
     async fn transfers_end(&self) {
         let mut transfers = self.0.transfers.subscribe();
         loop {
@@ -328,13 +340,13 @@ mod tests {
 
     #[test]
     fn optional_work_takes_the_idle_cores_that_fit_into_a_third_of_the_free_memory() {
-        let working = |cores, free_mb: u64, in_memory_now, is_modest| {
+        let working = |cores, free_mb: u64, in_memory_now, saves_cores| {
             let memory_bytes = free_mb << 20;
             let spare = Spare {
                 cores,
                 memory_bytes,
             };
-            Cores::of(spare, 300 << 20, in_memory_now, is_modest).working
+            Cores::of(spare, 300 << 20, in_memory_now, saves_cores).working
         };
         assert_eq!(working(8, 12_000, 0, false), 8);
         assert_eq!(working(8, 12_000, 0, true), 4, "somebody uses the app");

@@ -1,5 +1,12 @@
-//! Runs the background work of an open library. Each worker does one round at a time and says what
-//! the next one waits for. After an error, the pauses get longer.
+//! The one loop in which all background work of a library runs.
+//!
+//! A feature implements [`Worker`] and passes it to [`start`]. The worker does one *round* at a time, and returns a
+//! [`Next`] that says what the next round waits for. The loop does everything else: it wakes the worker after the
+//! changes in [`Worker::TRIGGERS`], pauses longer after each error, reports errors, obeys the power policy, and stops
+//! when the library closes.
+//!
+//! A change during a round is not lost, and causes another round. Changes before a round are merged, so a round must
+//! look at the current state instead of counting on one call for each change.
 
 use std::any::type_name;
 use std::ops::Deref;
@@ -18,16 +25,19 @@ use super::Tasks;
 use super::power::Work;
 use crate::Core;
 use crate::error::{Code, LibraryError, Result};
-use crate::tasks::log_limit::Repeated;
+use crate::tasks::log_limit::LogLimit;
 
 /// Pause while the disk is full.
-const FULL_PAUSE: Duration = Duration::from_secs(30);
+const DISK_FULL_PAUSE: Duration = Duration::from_secs(30);
 
-/// After an error that is charged for, the pause is this part of the time for which the work has failed, up to a limit.
+/// After an error that is charged for, the pause is at least the time for which the work has been failing, divided by
+/// this number.
 const CHARGED_PAUSE_PART: u32 = 4;
+/// The limit of that pause.
 const CHARGED_PAUSE_MAX: Duration = Duration::from_hours(1);
 
-/// A device counts as busy during pauses up to this long that come before work which is already due.
+/// Pauses up to this long, before work that is already due, count as being busy. So a test that waits until a device is
+/// idle also waits for that work.
 const SHORT_PAUSE: Duration = Duration::from_secs(2);
 
 /// Waking from sleep ends a pause, because disks and networks may have changed. A fixed pause that is longer than this
@@ -54,7 +64,7 @@ impl<T: Deref<Target = Core> + Clone + Send + Sync + 'static> Host for T {
 
 /// A kind of background work.
 pub trait Worker<H: Host = Core>: Send + 'static {
-    /// Its kind of work, which decides what it does on the battery and on a metered network.
+    /// The kind of work, which decides what the worker does on the battery and on a metered network.
     const WORK: Work;
     /// Whether only a part of a round is of that kind. Then every round begins, and asks
     /// [`Power`](super::power::Power) before that part. For example, recognition fetches the findings of other devices
@@ -62,17 +72,17 @@ pub trait Worker<H: Host = Core>: Send + 'static {
     const ASKS_POWER_ITSELF: bool = false;
     /// Where errors are reported.
     const ERRORS: Errors<H> = Errors::Log("background work failed and will be tried again");
-    /// The changes that it waits for. A change of the household's settings always wakes it.
+    /// The changes that wake the worker. A change of the household's settings always wakes it.
     const TRIGGERS: &'static [Trigger] = &[];
-    /// How long further changes are collected after the first.
+    /// How long the worker waits after a change before its round, so that it handles further changes together.
     const COLLECT: Duration = Duration::ZERO;
     /// The first and the longest pause after errors and retries.
     const PAUSES: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(60));
     /// Delay before the first round.
     const DELAY: Duration = Duration::ZERO;
-    /// Whether it relies on the shown catalogue, and so waits until that is verified.
+    /// Whether the worker relies on the catalogue, and so must not start while that is an unverified checkpoint.
     const NEEDS_PROOF: bool = true;
-    /// Whether it goes through many originals, and so runs at the low priority of
+    /// Whether the worker goes through many originals, and so runs at the low priority of
     /// [`spawn_bulk`](super::Tasks::spawn_bulk).
     const IS_BULK: bool = false;
 
@@ -93,7 +103,7 @@ pub enum Next {
     Change,
     /// After a change, but at the latest after this time.
     Within(Duration),
-    /// After this time, whatever changes.
+    /// After this time. Triggers do not end this pause, but a change of the settings does.
     After(Duration),
     /// After a change, but at the latest after a pause that gets longer each time.
     Retry,
@@ -101,11 +111,11 @@ pub enum Next {
     Done,
 }
 
-/// Where the errors of a worker are reported, each only once while it lasts.
+/// Where the errors of a worker are reported.
 pub enum Errors<H = Core> {
-    /// Where people see them. This is called after each round, with its error if it had one.
+    /// In a status that people see. The function is called after each round, with the round's error if it had one.
     Shown(fn(&H, Option<&LibraryError>)),
-    /// In the log, after this text.
+    /// In the log, with this text. A lasting error is logged less and less often.
     Log(&'static str),
 }
 
@@ -126,7 +136,7 @@ pub enum Trigger {
     BackupDisk,
     /// A copy may be missing or damaged.
     SuspectCopy,
-    /// Such a copy on this device is whole again.
+    /// A suspect copy on this device was repaired.
     Repair,
     /// Files in place were added or are back.
     InPlace,
@@ -151,7 +161,7 @@ impl Trigger {
     }
 }
 
-/// The changes of a value, each as `kind`.
+/// A stream that yields `kind` for each change of `value`. `None` stands for a worker's own changes.
 fn watched<T: Clone + Send + Sync + 'static>(
     value: watch::Receiver<T>,
     kind: Option<Trigger>,
@@ -214,6 +224,8 @@ impl Schedule {
         async move { run_rounds(&core, &self, &mut *worker).await }.boxed()
     }
 
+    /// The pause after a round that has failed. `usual` is the pause that doubles with each failure, and `failed_for`
+    /// is how long the rounds have been failing.
     fn pause_after(&self, error: &LibraryError, usual: Duration, failed_for: Duration) -> Duration {
         match error {
             LibraryError::Feature(error) if error.is_charged() => usual
@@ -221,7 +233,7 @@ impl Schedule {
                 .max(CHARGED_PAUSE_MAX.min(failed_for / CHARGED_PAUSE_PART)),
             LibraryError::Feature(error) if self.shows_errors => usual.min(error.longest_pause()),
             _ if !self.shows_errors && error.code() == Code::DiskFull => {
-                FULL_PAUSE.min(self.pauses.1)
+                DISK_FULL_PAUSE.min(self.pauses.1)
             }
             _ => usual,
         }
@@ -232,7 +244,7 @@ impl Schedule {
 trait AnyWorker: Send {
     fn own_changes(&self) -> Option<watch::Receiver<()>>;
     fn round(&mut self) -> BoxFuture<'_, Result<Next>>;
-    fn report(&self, trouble: &mut Repeated, error: Option<&LibraryError>);
+    fn report(&self, log_limit: &mut LogLimit, error: Option<&LibraryError>);
 }
 
 struct Hosted<H, W> {
@@ -249,26 +261,28 @@ impl<H: Host, W: Worker<H>> AnyWorker for Hosted<H, W> {
         Box::pin(self.worker.round(&self.host))
     }
 
-    fn report(&self, trouble: &mut Repeated, error: Option<&LibraryError>) {
+    fn report(&self, log_limit: &mut LogLimit, error: Option<&LibraryError>) {
         match W::ERRORS {
             Errors::Shown(show) => show(&self.host, error),
-            Errors::Log(text) => log(text, trouble, error),
+            Errors::Log(text) => log(text, log_limit, error),
         }
     }
 }
 
-fn log(text: &str, trouble: &mut Repeated, error: Option<&LibraryError>) {
+fn log(text: &str, log_limit: &mut LogLimit, error: Option<&LibraryError>) {
     match error {
-        None => trouble.is_over(),
-        Some(error) if trouble.is_due(Instant::now()) => tracing::warn!(%error, "{text}"),
+        None => log_limit.reset(),
+        Some(error) if log_limit.is_due(Instant::now()) => tracing::warn!(%error, "{text}"),
         Some(_) => {}
     }
 }
 
+/// Runs the rounds of one worker, until it returns [`Next::Done`].
 async fn run_rounds(core: &Core, schedule: &Schedule, worker: &mut dyn AnyWorker) {
     let kinds = schedule.triggers.iter().chain(&[Trigger::Settings]);
     let mut changes = select_all(kinds.map(|change| change.watch(core)));
     changes.extend(worker.own_changes().map(|own| watched(own, None)));
+    // A change of the power situation wakes the worker like a change of the settings.
     if matches!(schedule.work, Work::Optional | Work::InternetTransfer) {
         changes.push(watched(core.power().watch(), Some(Trigger::Settings)));
     }
@@ -291,7 +305,7 @@ async fn run_rounds(core: &Core, schedule: &Schedule, worker: &mut dyn AnyWorker
     pause_before_work(schedule.delay).await;
     let (first, longest) = schedule.pauses;
     let mut pause = Duration::ZERO;
-    let mut trouble = Repeated::default();
+    let mut log_limit = LogLimit::default();
     let mut failing_since = None;
     loop {
         activity::begin_round(schedule.name).await;
@@ -301,6 +315,7 @@ async fn run_rounds(core: &Core, schedule: &Schedule, worker: &mut dyn AnyWorker
         let began = Instant::now();
         let next = worker.round().await;
         drop(permit);
+        // After a round that has worked for a long time, an error is a new one, so the pauses start short again.
         if began.elapsed() > longest {
             pause = Duration::ZERO;
         }
@@ -310,14 +325,14 @@ async fn run_rounds(core: &Core, schedule: &Schedule, worker: &mut dyn AnyWorker
         };
         failing_since = next.is_err().then(|| failing_since.unwrap_or(began));
         let failed_for = failing_since.map_or(Duration::ZERO, |since| since.elapsed());
-        worker.report(&mut trouble, next.as_ref().err());
+        worker.report(&mut log_limit, next.as_ref().err());
         if !matches!(next, Ok(Next::Now)) {
             core.tasks().count_pause(schedule.name);
         }
-        // Catalogue and index try again so soon that they count as behind, and not as resting.
+        // The followers of catalogue and index retry so soon that they count as busy during the pause, and not as idle.
         let is_behind = next.is_err() && longest <= SHORT_PAUSE;
         let outlasts_sleep = matches!(next, Ok(Next::After(time)) if time > PAUSE_ENDED_BY_WAKING);
-        let (wait, is_woken) = match next {
+        let (wait, wakes_on_trigger) = match next {
             Ok(Next::Now) => continue,
             Ok(Next::Done) => return,
             Ok(Next::Change) => (Duration::MAX, true),
@@ -326,9 +341,10 @@ async fn run_rounds(core: &Core, schedule: &Schedule, worker: &mut dyn AnyWorker
             Ok(Next::Retry) => (pause, true),
             Err(error) => (schedule.pause_after(&error, pause, failed_for), false),
         };
-        let mut changes =
-            (&mut changes).filter(|change| ready(is_woken || *change == Some(Trigger::Settings)));
+        let mut changes = (&mut changes)
+            .filter(|change| ready(wakes_on_trigger || *change == Some(Trigger::Settings)));
         let mut recoveries = core.copies().known_backup.recoveries();
+        // The result is `Some` if a change has ended the pause, with the trigger if there is one.
         let waiting = async {
             tokio::select! {
                 Some(change) = changes.next() => Some(change),
@@ -345,7 +361,7 @@ async fn run_rounds(core: &Core, schedule: &Schedule, worker: &mut dyn AnyWorker
         if let Some(change) = woken_by {
             activity::note_change();
             if change != Some(Trigger::Catalogue) {
-                // What failed before may work now.
+                // What failed before may work now. The catalogue changes too often to be such a sign.
                 pause = Duration::ZERO;
             }
             pause_before_work(schedule.collect).await;
@@ -358,6 +374,7 @@ fn name<W>() -> &'static str {
     type_name::<W>().rsplit("::").next().unwrap_or_default()
 }
 
+/// Sleeps for `time`. Only a pause longer than `SHORT_PAUSE` counts as idle.
 async fn pause_before_work(time: Duration) {
     if time > SHORT_PAUSE {
         idle(sleep(time)).await;

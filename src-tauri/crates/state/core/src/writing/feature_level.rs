@@ -1,5 +1,8 @@
-//! Feature levels: this device records which level its version supports, and tells the user which
-//! devices hold the others back.
+//! Keeps this device from writing edits that the household's other devices would not understand.
+//!
+//! Each version of Kinfolio supports a *feature level*, and each device announces its level in the ledger. The
+//! household's level rises once all voters support it. Code that writes a newer kind of edit calls [`need`] first.
+//! Otherwise a PC that was not updated would skip the edit, and the two PCs would show different libraries.
 
 use std::sync::atomic::Ordering;
 use std::time::Duration;
@@ -72,8 +75,8 @@ pub async fn announce(core: &Core) -> Result<()> {
     Ok(())
 }
 
-/// Announces the level before an edit if the library has photos with several versions. Other libraries can wait until
-/// an edit is decided.
+/// Announces this device's level before its next edit, if the library has photos with several versions. In other
+/// libraries the announcement can wait until an edit is decided.
 ///
 /// The catalogue ignores the trashing and purging of such a photo by a device that seems too old to know versions. A
 /// restored device, for example, has announced nothing before its first change.
@@ -87,7 +90,10 @@ pub(crate) async fn announce_if_needed_first(core: &Core) -> Result<()> {
     Ok(())
 }
 
-/// Checks that all devices that vote support a level.
+/// Checks that all voting devices support `level`.
+///
+/// # Errors
+/// [`LibraryError::OutdatedDevices`] if one does not, or the ledger or the catalogue fails.
 pub async fn need(core: &Core, level: FeatureLevel) -> Result<()> {
     if level == FeatureLevel::FIRST || features(core).await?.level >= level {
         return Ok(());
@@ -114,11 +120,11 @@ async fn wait_for_newcomers(core: &Core) -> Result<()> {
     loop {
         let levels = core.read(|view| Ok(view.levels()?)).await?;
         let status = core.node().status();
-        let is_awaited = |one: &MemberStatus| {
-            one.role == Role::Voter
-                && one.reachable
-                && !one.first_release
-                && levels.announced_by(one.id).is_none()
+        let is_awaited = |member: &MemberStatus| {
+            member.role == Role::Voter
+                && member.reachable
+                && !member.first_release
+                && levels.announced_by(member.id).is_none()
         };
         let waits = status.quorum && status.members.iter().any(is_awaited);
         if !waits || shown.changed().await.is_err() {
@@ -137,9 +143,13 @@ impl Worker for Announcing {
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
 
     async fn round(&mut self, core: &Core) -> Result<Next> {
-        // Of three voters that never meet, two learn only through the backup that the third one is updated.
+        // Without a majority the announcement usually waits. But of three voters that never meet, two learn only
+        // through the backup that the third is updated, so it is written as a pending edit then.
         let status = core.node().status();
-        let voters = status.members.iter().filter(|one| one.role == Role::Voter);
+        let voters = status
+            .members
+            .iter()
+            .filter(|member| member.role == Role::Voter);
         let is_awaited = voters.count() > 2 && core.copies().known_backup.address().is_some();
         if !core.belongs() || !status.quorum && !is_awaited {
             return Ok(Next::Change);
@@ -148,7 +158,8 @@ impl Worker for Announcing {
         Ok(Next::Done)
     }
 }
-/// The household's feature level.
+
+/// The household's feature level, by the decided blocks alone.
 pub fn level(core: &Core) -> Result<FeatureLevel> {
     Ok(core.projection().view().snapshot().levels()?.level())
 }

@@ -1,4 +1,9 @@
-//! The changes that the gate has held. People apply or discard them, and they are applied when their links end.
+//! Lists, applies and discards the changes that the [gate](crate::gate) has held because a link would have shown more.
+//!
+//! A person can [`answer`] a held change at any time. Otherwise the worker [`Releasing`] applies it once it exposes
+//! nothing any more. For example, a caption that was held because of the grandparents' link is applied when that link
+//! expires. Only the device that has held a change releases it, so that it is applied once. If that device has left the
+//! household, any device does.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -18,7 +23,7 @@ use crate::writing::submit::{CommitState, edit_context, send_for};
 /// Changes are answered in batches of about this many bytes.
 const BATCH_BYTES: usize = 500_000;
 
-/// The changes that wait and would still do something, the oldest first. It blocks.
+/// The held changes that would still have an effect, the oldest first. It blocks.
 ///
 /// # Errors
 /// The catalogue cannot be read.
@@ -33,7 +38,8 @@ pub fn files_of(held: &Held) -> impl Iterator<Item = &FileHash> {
     held.edits.iter().flat_map(LibraryEdit::changed_files)
 }
 
-/// Whether a caller who does not see hidden photos must neither see a change nor answer it.
+/// Whether a held change concerns a hidden photo. A caller who cannot see hidden photos must neither see nor answer
+/// such a change.
 ///
 /// # Errors
 /// The catalogue cannot be read.
@@ -47,7 +53,8 @@ pub fn is_about_hidden(view: &View, held: &Held) -> Result<bool> {
     Ok(is_hidden)
 }
 
-/// Applies or discards the changes that a person has chosen. Returns how many there were.
+/// Applies the held changes that `is_chosen` accepts, or discards them if `applies` is false. Returns their number, and
+/// whether the answer is decided or pending.
 ///
 /// # Errors
 /// The ledger cannot write.
@@ -79,7 +86,8 @@ fn payloads(held: &Held) -> impl Iterator<Item = Bytes> {
     held.edits.iter().map(|edit| edit.encode_on(edit_context()))
 }
 
-/// Writes the edits of each change together with its answer.
+/// Writes the edits of the held changes. Each change is in the same submission as the record that it is answered, so a
+/// crash cannot apply it twice.
 async fn write(core: &Core, cause: &Cause, all: &[Held]) -> Result<CommitState> {
     let mut state = CommitState::Committed;
     let mut all = all.iter().peekable();
@@ -96,19 +104,20 @@ async fn write(core: &Core, cause: &Cause, all: &[Held]) -> Result<CommitState> 
     Ok(state)
 }
 
-/// Applies the changes that have waited for a link that has just ended, for a process without [`Releasing`].
+/// Runs one round of [`Releasing`] after a link has ended, for a process in which that worker does not run. Errors are
+/// only logged.
 pub async fn release(core: &Core) {
     if let Err(error) = Releasing::default().round(core).await {
         tracing::warn!(%error, "the changes that have waited for a link stay in their list");
     }
 }
 
-/// Applies the changes that no link is in the way of any more.
+/// The worker that applies held changes once no link would show more because of them.
 #[derive(Default)]
 pub struct Releasing {
-    /// The shared albums, each with its search and the number of its valid links.
+    /// The shared albums at the last round, each with its search and the number of its valid links.
     links: BTreeMap<String, (Option<String>, usize)>,
-    /// The changes that were found to wait for these links.
+    /// The changes that have to wait as long as `links` stays the same. They are not tried again until then.
     waiting: BTreeSet<HeldId>,
 }
 
@@ -136,7 +145,8 @@ impl Worker for Releasing {
         if std::mem::replace(&mut self.links, links) != self.links {
             self.waiting.clear();
         }
-        let members = BTreeSet::from_iter(core.node().status().members.iter().map(|one| one.id));
+        let members =
+            BTreeSet::from_iter(core.node().status().members.iter().map(|member| member.id));
         let (here, waiting, view) = (core.device(), self.waiting.clone(), gate.view().clone());
         let own = core.tasks().blocking(move || {
             Ok(view.held(|change| {
@@ -144,10 +154,11 @@ impl Worker for Releasing {
                     && (change.holder == here || !members.contains(&change.holder))
             })?)
         });
-        let (due, waiting) = sort_out(&gate, own.await?).await?;
+        let (due, waiting) = split_due(&gate, own.await?).await?;
         write(core, &Cause::Unattended(Vec::new()), &due).await?;
         self.waiting.extend(waiting);
-        // The clock that measures pauses stands still while the PC sleeps.
+        // Wake up when the next link expires, but at least every hour, because the clock that measures pauses stands
+        // still while the PC sleeps.
         let pause = ends_ms
             .into_iter()
             .min()
@@ -156,8 +167,8 @@ impl Worker for Releasing {
     }
 }
 
-/// The changes that expose nothing any more, and the ids of the others.
-async fn sort_out(gate: &Gate, all: Vec<Held>) -> Result<(Vec<Held>, Vec<HeldId>)> {
+/// Splits held changes into those that expose nothing any more, and the ids of those that have to wait.
+async fn split_due(gate: &Gate, all: Vec<Held>) -> Result<(Vec<Held>, Vec<HeldId>)> {
     let shared = shared_albums(gate.view())?;
     let (mut waiting, mut open) = (Vec::new(), Vec::new());
     for held in all {
@@ -174,15 +185,17 @@ async fn sort_out(gate: &Gate, all: Vec<Held>) -> Result<(Vec<Held>, Vec<HeldId>
         }
     }
     let mut due = Vec::new();
-    // Only the files tell which change of several has exposed a photo.
+    // Changes that name files are tried together, because the files show which change has exposed a photo. A change
+    // without files is tried alone.
     let names_files = |held: &Held| files_of(held).next().is_some();
-    for some in Vec::from_iter(open.chunk_by(|one, next| names_files(one) && names_files(next))) {
-        let edits = Vec::from_iter(some.iter().flat_map(payloads));
+    for group in Vec::from_iter(open.chunk_by(|held, next| names_files(held) && names_files(next)))
+    {
+        let edits = Vec::from_iter(group.iter().flat_map(payloads));
         let mut exposed = gate.exposed_by(&edits).await?;
-        // The gate itself has hidden these photos.
-        exposed.retain(|one| one.kind != Kind::Unhides);
-        let files = BTreeSet::from_iter(exposed.iter().flat_map(|one| &one.files));
-        for held in some {
+        // The gate itself has hidden these photos, so showing them again is what the change is for.
+        exposed.retain(|exposure| exposure.kind != Kind::Unhides);
+        let files = BTreeSet::from_iter(exposed.iter().flat_map(|exposure| &exposure.files));
+        for held in group {
             if files_of(held).any(|id| files.contains(id))
                 || !names_files(held) && !exposed.is_empty()
             {
@@ -195,8 +208,8 @@ async fn sort_out(gate: &Gate, all: Vec<Held>) -> Result<(Vec<Held>, Vec<HeldId>
     Ok((due, waiting))
 }
 
-/// Whether a photo of a change is in the trash or hidden. The change exposes nothing now, but would when the photo
-/// returns.
+/// Whether any photo of a change is in the trash or hidden. The change exposes nothing of that photo now, but would
+/// when the photo returns.
 fn is_out_of_sight(view: &View, held: &Held) -> Result<bool> {
     let photos = view.photos(&Vec::from_iter(files_of(held).copied()))?;
     Ok(photos.iter().any(|photo| photo.trashed || photo.hidden))

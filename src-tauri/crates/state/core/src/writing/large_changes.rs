@@ -1,4 +1,5 @@
-//! The progress of this device's changes of very many photos.
+//! Tracks the progress of this device's changes of very many photos, such as a tag on a whole library, so that the
+//! status can show it. The writer calls [`begin`], and the status reads [`progress`].
 
 use parking_lot::Mutex;
 
@@ -43,7 +44,7 @@ pub fn begin(core: &Core, photos: u64) -> Option<LargeChange<'_>> {
     }
     running.changes += 1;
     running.photos += photos;
-    core.tell(Event::Changing);
+    core.emit(Event::Changing);
     Some(LargeChange(state))
 }
 

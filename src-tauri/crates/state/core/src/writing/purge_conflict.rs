@@ -1,4 +1,9 @@
-//! Keeps a photo that one device deleted for good while another one edited it, or after it was stolen.
+//! Decides whether the copies of a purged original may be deleted, and adds the photo again if the purge must not
+//! stand. The features `replication` and `backup` both ask [`fate`] before they delete a copy.
+//!
+//! Deleting is final, and a purge can be a mistake. For example, one parent purges a photo while the other, on a laptop
+//! that is offline, puts it into an album. Work that the purging person had not seen wins, so the photo is restored. So
+//! is a photo that a stolen device has purged. While such work may still be on its way, the copies are kept.
 
 use kinfolio_catalog::{
     FeatureLevel, FileHash, HistoryEntry, HistoryEvent, Levels, LibraryEdit, PhotoAdded,
@@ -14,36 +19,38 @@ use crate::writing::submit::{edit_context, payloads, send};
 /// What becomes of the copies of a purged original.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// They are deleted.
+    /// The copies may be deleted.
     Delete,
-    /// Somebody worked on the photo without knowing of the purge, or a stolen device purged it. It is added again.
+    /// Somebody worked on the photo without knowing of the purge, or a stolen device purged it. The photo is added
+    /// again.
     Restore,
-    /// Such work is not decided yet, or may be on a device that is off and has no copy of its own.
+    /// Conflicting work is still pending, or may be on a device that has not confirmed the purge and has no copy of its
+    /// own. Ask again later.
     Wait,
 }
 
 /// The other devices of the household.
 pub fn others(core: &Core) -> Vec<MemberStatus> {
     let mut members = core.node().status().members;
-    members.retain(|one| one.id != core.device() && one.role != Role::Bucket);
+    members.retain(|member| member.id != core.device() && member.role != Role::Bucket);
     members
 }
 
-/// Those that cannot be asked for their edits now.
+/// The other devices that cannot be reached, and so cannot be asked for their edits now.
 pub fn away(core: &Core) -> Vec<MemberStatus> {
     others(core)
         .into_iter()
-        .filter(|one| !one.reachable)
+        .filter(|member| !member.reachable)
         .collect()
 }
 
-/// Whether a member is not known to judge purges as this device does.
+/// Whether a member may run a version with older rules for purges.
 pub fn is_older(levels: &Levels, member: &MemberStatus) -> bool {
     member.first_release || levels.announced_by(member.id) < Some(FeatureLevel::WHOLE_PHOTOS)
 }
 
-/// Decides about a purged original, for devices and backups alike. The view must have the edits of those `others`
-/// that are in reach.
+/// Decides what becomes of the copies of a purged original, on devices and in backups alike. `view` must contain the
+/// edits of those `others` that are in reach: see `pending::has_heard_all`.
 pub fn fate(
     view: &View,
     others: &[MemberStatus],
@@ -55,24 +62,22 @@ pub fn fate(
     }
     let unheard = view.snapshot().unheard_since_purge(id)?;
     let levels = view.levels()?;
-    // Older versions do not confirm a purge.
-    let is_awaited = |one: &MemberStatus| {
-        unheard.contains(&one.id) && !(one.reachable && is_older(&levels, one))
+    // A device without a copy could not bring the original back, so wait until it has written something after the
+    // purge. An older version does not confirm purges, so it is enough that it is in reach.
+    let is_awaited = |member: &MemberStatus| {
+        unheard.contains(&member.id) && !(member.reachable && is_older(&levels, member))
     };
     let taken_out = taken_out_of_trash(view, id)?;
-    let is_decided = taken_out.as_ref().is_some_and(|edit| edit.height.is_some());
-    Ok(
-        match (
-            view.is_purge_contested(id)? || taken_out.is_some(),
-            view.snapshot().is_purge_contested(id)? || is_decided,
-        ) {
-            (true, true) => Fate::Restore,
-            // If the photo were added again before that edit, the conflict between the two would not be visible.
-            (true, false) => Fate::Wait,
-            (false, _) if others.iter().any(is_awaited) => Fate::Wait,
-            (false, _) => Fate::Delete,
-        },
-    )
+    let is_taken_out_decided = taken_out.as_ref().is_some_and(|edit| edit.height.is_some());
+    let has_conflict = view.is_purge_contested(id)? || taken_out.is_some();
+    let has_decided_conflict = view.snapshot().is_purge_contested(id)? || is_taken_out_decided;
+    Ok(match (has_conflict, has_decided_conflict) {
+        (true, true) => Fate::Restore,
+        // If the photo were added again before the conflicting edit is decided, the conflict would not be visible.
+        (true, false) => Fate::Wait,
+        (false, _) if others.iter().any(is_awaited) => Fate::Wait,
+        (false, _) => Fate::Delete,
+    })
 }
 
 /// The edit with which somebody took a purged photo out of the trash, without knowing of the purge.
@@ -105,7 +110,8 @@ pub async fn add_again(core: &Core, photo: PhotoAdded) -> Result<()> {
             .encode(),
         );
     }
-    // The household itself may have trashed what a thief has purged, so it must not reappear in albums with links.
+    // A photo that a thief has purged returns to the trash. The household itself may have trashed it, so it must not
+    // reappear in albums with links.
     let standings = standing::read(core)?;
     let is_by_thief = core
         .read(move |view| has_thief_purged(&standings, view, &id))
@@ -119,7 +125,8 @@ pub async fn add_again(core: &Core, photo: PhotoAdded) -> Result<()> {
         edits.extend(trash());
     }
     send(core, edits).await?;
-    // If two devices add it at the same time, each one's addition outweighs the other's move to the trash.
+    // If two devices add the photo at the same time, each device's addition outweighs the other's move to the trash. So
+    // check the result, and trash the photo again if necessary.
     if is_by_thief
         && core
             .projection()
@@ -133,7 +140,8 @@ pub async fn add_again(core: &Core, photo: PhotoAdded) -> Result<()> {
     Ok(())
 }
 
-/// The record with which a purged photo is added again. It leaves the photo's details as people have set them.
+/// The record with which a purged photo is added again. It has no tags, albums or other details, so the details that
+/// people have set stay as they are.
 pub fn without_details(photo: PhotoAdded) -> PhotoAdded {
     PhotoAdded {
         tags: Vec::new(),

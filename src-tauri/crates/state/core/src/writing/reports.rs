@@ -1,4 +1,8 @@
-//! Records that a person removes a device or reports it as stolen. [`crate::household::standing`] reads the reports.
+//! Writes the *report* with which a person marks a device as removed or stolen. [`crate::household::standing`] reads
+//! the reports.
+//!
+//! A report is an ordinary edit, so it takes effect while it is pending. That matters after a theft, because the
+//! removal itself needs a majority, which may be out of reach for days.
 
 use kinfolio_catalog::{LibraryEdit, Report};
 use kinfolio_node::DeviceId;
@@ -36,7 +40,7 @@ async fn record(core: &Core, report: Report) -> Result<()> {
     Ok(())
 }
 
-/// Moves the thefts that version 0.4 has noted into the ledger.
+/// The worker that moves the thefts from version 0.4's file `stolen.json` into the ledger, and then deletes that file.
 pub(crate) struct Migrating;
 
 impl Worker for Migrating {

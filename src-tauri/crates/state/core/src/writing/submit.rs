@@ -1,4 +1,8 @@
-//! Submits edits to the ledger, and waits until the library shows them. Each of them passes the gate first.
+//! Submits this device's edits to the ledger. Each call passes the [gate](crate::gate), gives the edits to the node,
+//! and waits until the catalogue shows them, so that the caller's next read sees its own change.
+//!
+//! Features must write through [`write()`], [`send`] or [`send_for`]. An edit that went to the node directly could add
+//! a private photo to a shared album without anybody being asked. `tests/it/structure.rs` checks that.
 
 use bytes::Bytes;
 use kinfolio_catalog::{EditContext, EditId, FileHash, LibraryEdit, PhotoChange, SettingsChange};
@@ -11,7 +15,7 @@ pub use crate::payload::{PHOTOS_PER_PAYLOAD, edit_context, undoable_context};
 use crate::projection::updating;
 use crate::writing::{feature_level, large_changes};
 
-/// Whether an edit is in the ledger.
+/// Whether an edit is decided or pending.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CommitState {
     /// In a block.
@@ -20,12 +24,12 @@ pub enum CommitState {
     Pending,
 }
 
-/// The result of an edit.
+/// The result of an action on photos.
 #[derive(Clone, Copy, Debug)]
 pub struct Done {
-    /// Whether it is in the ledger.
+    /// Whether its edits are decided or pending.
     pub settled: CommitState,
-    /// The height that shows it. If it is pending, this device's height.
+    /// The height that shows the edits. If they are pending, this device's height.
     pub height: u64,
     /// Number of changed photos.
     pub photos: u64,
@@ -45,11 +49,11 @@ impl Done {
 /// Edits that the ledger has accepted.
 #[derive(Clone, Copy, Debug)]
 pub struct Sent {
-    /// Whether they are in the ledger.
+    /// Whether the edits are decided or pending.
     pub settled: CommitState,
     /// The height that shows them. If they are pending, this device's height.
     pub height: u64,
-    /// The first of them.
+    /// The id of the first edit.
     pub first: EditId,
 }
 
@@ -74,7 +78,7 @@ pub fn changes(files: &[FileHash], change: &PhotoChange) -> impl Iterator<Item =
         })
 }
 
-/// The same, encoded.
+/// As [`changes`], with each edit encoded in this `context`.
 pub fn payloads(
     files: &[FileHash],
     change: &PhotoChange,
@@ -83,7 +87,8 @@ pub fn payloads(
     changes(files, change).map(move |edit| edit.encode_on(context))
 }
 
-/// Submits the edits that change this number of photos, if there are any.
+/// Submits the edits of an action that changes this number of `photos`, and tracks its progress if it is large. Nothing
+/// is written if `payloads` is empty.
 pub async fn write(core: &Core, cause: &Cause, payloads: Vec<Bytes>, photos: u64) -> Result<Done> {
     if payloads.is_empty() {
         return Ok(Done::nothing(core));
@@ -98,8 +103,12 @@ pub async fn send(core: &Core, payloads: Vec<Bytes>) -> Result<Sent> {
     Ok(send_for(core, &cause, payloads).await?.0)
 }
 
-/// Submits together what the gate passes of `payloads`, and waits until the library shows it. Also returns what the
-/// held parts would have exposed.
+/// Submits, in one call to the node, what the gate lets pass of `payloads`, and waits until the library shows it. Also
+/// returns what the held parts would have exposed.
+///
+/// # Errors
+/// `ShowsMore` if a person has to agree first, or the ledger or the catalogue fails. If only the catalogue has failed,
+/// the error says that the change was saved.
 pub async fn send_for(
     core: &Core,
     cause: &Cause,
@@ -115,6 +124,7 @@ pub async fn send_for(
     Ok((submit(core, now).await?, held))
 }
 
+/// Gives edits that have passed the gate to the node, and waits until the view shows them, decided or pending.
 async fn submit(core: &Core, payloads: Vec<Bytes>) -> Result<Sent> {
     feature_level::announce_if_needed_first(core).await?;
     let receipt: Receipt = core
@@ -125,7 +135,7 @@ async fn submit(core: &Core, payloads: Vec<Bytes>) -> Result<Sent> {
     let first = receipt.first;
     if let Some(height) = receipt.height {
         match core.projection().wait_until_shown(height).await {
-            // It is in the ledger, and will be shown after the next start.
+            // The edits are in the ledger, so they will be shown after the next start.
             Ok(()) | Err(LibraryError::Closing) => {}
             Err(error) => return Err(error.of_change(true)),
         }
@@ -140,7 +150,7 @@ async fn submit(core: &Core, payloads: Vec<Bytes>) -> Result<Sent> {
         });
     }
     match updating::update(core).await {
-        // It is on disk, and will be shown after the next start.
+        // The edits are on disk, so they will be shown after the next start.
         Ok(()) | Err(LibraryError::Closing) => {}
         Err(error) => return Err(error.of_change(true)),
     }

@@ -1,5 +1,8 @@
-//! Detects a wrong clock on this device. A computer with an empty battery starts in 1970, or on the
-//! day when it was built.
+//! Detects a clock that is certainly wrong, because it shows a time before any release of Kinfolio. A computer with an
+//! empty battery starts in 1970, or on the day when it was built.
+//!
+//! The times of edits decide conflicts, so the status has to name the device whose clock is wrong. Comparing two PCs
+//! with each other cannot tell which of them that is.
 
 use kinfolio_catalog::WallTime;
 use kinfolio_environment::now_ms;
@@ -19,8 +22,9 @@ fn behind_ms() -> Option<i64> {
     (behind > 0).then_some(behind)
 }
 
-/// If this device's clock is certainly wrong, reports it as behind, instead of the other devices'
-/// clocks as ahead. Returns whether no reachable device shows how far it is behind.
+/// Corrects the clock differences in `members` if this device's clock is certainly wrong: this device is reported as
+/// behind, and no other device as ahead. Returns true if the clock is wrong and no other device has measured by how
+/// much.
 pub fn put_right(here: DeviceId, members: &mut [MemberStatus]) -> bool {
     let Some(behind) = behind_ms() else {
         return false;

@@ -1,7 +1,8 @@
-//! When the devices and backups that have copies were last seen. After [some time](crate::unseen) their copies
-//! make no photo safe.
+//! Records when each device and backup was last seen. [Copies that stay unseen for too long](crate::unseen) make no
+//! photo safe, and `CopyHolders` uses these times to find them.
 //!
-//! A PC that has the backup disk tells the others about it at least once a month, by verifying one original there.
+//! A PC need not see the backup disk itself. The PC that has the disk verifies an original there at least once a month,
+//! and the time of that verification reaches the other PCs through the ledger.
 
 use std::collections::BTreeMap;
 
@@ -18,10 +19,10 @@ pub enum CopyLocation {
     Backup(String),
 }
 
-/// A place that is not in reach.
+/// A device or backup that holds a copy and cannot be reached now.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Absent {
-    /// The place.
+    /// The device or backup.
     pub place: CopyLocation,
     /// When it was last seen, in Unix milliseconds. `None` if that is not known.
     pub seen_ms: Option<i64>,
@@ -29,7 +30,7 @@ pub struct Absent {
     pub is_overdue: bool,
 }
 
-/// The latest time at which each place is known to have been there, in Unix milliseconds.
+/// The latest time at which each device and backup is known to have existed, in Unix milliseconds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Sightings {
     pub(crate) devices: BTreeMap<DeviceId, i64>,
@@ -40,7 +41,7 @@ pub(crate) struct Sightings {
 pub(crate) type Recent = (Vec<DeviceId>, Vec<String>);
 
 impl Sightings {
-    /// Keeps the later time for each of these places.
+    /// Merges these sightings in, and keeps the later time for each device and backup.
     pub(crate) fn add<'a>(
         &mut self,
         devices: impl IntoIterator<Item = (&'a DeviceId, &'a i64)>,
@@ -55,20 +56,21 @@ impl Sightings {
     }
 }
 
-/// When a copy was last seen: when it was verified, or its place was seen. A pending record has the time 0.
-pub(super) fn last_seen(verified_ms: i64, place_ms: Option<&i64>) -> Option<i64> {
+/// When a copy was last seen: the later of the time of its verification and the last sighting of its device or backup.
+/// A pending record has the time 0, which means unknown.
+pub(super) fn last_seen(verified_ms: i64, location_ms: Option<&i64>) -> Option<i64> {
     Some(verified_ms)
         .filter(|ms| *ms > 0)
-        .max(place_ms.copied())
+        .max(location_ms.copied())
 }
 
 fn keep_latest<'a, K: Clone + Ord + 'a>(
     known: &mut BTreeMap<K, i64>,
     seen: impl IntoIterator<Item = (&'a K, &'a i64)>,
 ) {
-    for (place, ms) in seen {
-        if *ms > known.get(place).copied().unwrap_or(0) {
-            known.insert(place.clone(), *ms);
+    for (location, ms) in seen {
+        if *ms > known.get(location).copied().unwrap_or(0) {
+            known.insert(location.clone(), *ms);
         }
     }
 }
@@ -77,5 +79,5 @@ fn recent<K: Clone>(known: &BTreeMap<K, i64>, now_ms: i64) -> Vec<K> {
     let recent = known
         .iter()
         .filter(|(_, ms)| !is_overdue(Some(**ms), now_ms));
-    recent.map(|(place, _)| place.clone()).collect()
+    recent.map(|(location, _)| location.clone()).collect()
 }

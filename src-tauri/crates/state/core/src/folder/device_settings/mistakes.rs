@@ -1,12 +1,15 @@
-//! Says what a wrong line of `library.toml` should be. The parser's own messages name types of Rust, and take any
-//! misspelt number for a text without quotes.
+//! Turns a parse error of `library.toml` into advice for the person who has edited the file: the number of the wrong
+//! line, and what is expected there.
+//!
+//! The parser's own messages do not help, because they name Rust types, and take a misspelt number such as `4 GB` for a
+//! text without quotes.
 
 use toml_edit::de::Error;
 
-/// How much of a line is repeated.
+/// The most characters of the wrong line that the error quotes.
 const QUOTED_CHARS_MAX: usize = 100;
 
-/// The same error, with its line and what is expected there.
+/// Replaces the parser's `error` about `text` by an error that quotes the line and says what is expected there.
 pub(super) fn explain(text: &str, error: &Error) -> Error {
     let at = error.span().map_or(0, |span| span.start);
     let before = text.trim_end().bytes().take(at);
@@ -14,8 +17,10 @@ pub(super) fn explain(text: &str, error: &Error) -> Error {
     let lines = text.trim_start_matches('\u{feff}').lines();
     let lines: Vec<_> = lines.take(number).map(str::trim).collect();
     let advice = match error.message() {
-        said if said.contains("duplicate") => "this is in the file twice, so remove one of them",
-        said if said.contains("escape") || said.contains("unicode") => {
+        message if message.contains("duplicate") => {
+            "this is in the file twice, so remove one of them"
+        }
+        message if message.contains("escape") || message.contains("unicode") => {
             r"write a backslash twice, as \\"
         }
         _ => expected(&lines),
@@ -30,7 +35,7 @@ pub(super) fn explain(text: &str, error: &Error) -> Error {
 
 /// What is expected in the last of these lines.
 fn expected(lines: &[&str]) -> &'static str {
-    // A list can continue over several lines.
+    // A list can continue over several lines, so the setting may have begun above the wrong line.
     let begins_setting = |line: &&&str| line.starts_with(|c: char| c.is_alphabetic() || c == '[');
     let setting = lines.iter().rfind(begins_setting);
     let section = lines.iter().rfind(|line| line.starts_with('['));
@@ -68,7 +73,7 @@ fn name(line: &str) -> &str {
 mod tests {
     use super::super::DeviceSettings;
 
-    fn said(text: &str) -> String {
+    fn error_text(text: &str) -> String {
         DeviceSettings::parse(text).unwrap_err().to_string()
     }
 
@@ -92,10 +97,10 @@ mod tests {
             ("[[peers]]\naddresses = '10.0.0.1:1'", 2, "a list of IP"),
             ("[[peers]]\naddresses = [\n'nas',\n]", 3, "a list of IP"),
         ] {
-            let said = said(text);
+            let error = error_text(text);
             assert!(
-                said.starts_with(&format!("line {line} (")) && said.contains(advice),
-                "{text}: {said}"
+                error.starts_with(&format!("line {line} (")) && error.contains(advice),
+                "{text}: {error}"
             );
         }
     }
@@ -104,8 +109,8 @@ mod tests {
     fn each_setting_of_the_template_has_advice_of_its_own() {
         let template = DeviceSettings::template("Miller", "PC");
         for (name, _) in template.lines().filter_map(|line| line.split_once(" = ")) {
-            let said = said(&format!("{} = ?", name.trim_start_matches("# ")));
-            assert!(!said.contains(super::expected(&[])), "{said}");
+            let error = error_text(&format!("{} = ?", name.trim_start_matches("# ")));
+            assert!(!error.contains(super::expected(&[])), "{error}");
         }
     }
 }

@@ -1,9 +1,12 @@
-//! A file of records that only grows.
+//! An append-only file of records with checksums, such as the list of files in place or the findings of recognition.
 //!
-//! It has eight random bytes, its generation, and then frames: the length and the CRC-32C of a record in four bytes
-//! each, little-endian, and the record. A damaged frame is dropped and later ones are kept, so each record must make
-//! sense without the others. Whenever records go, the file is written again with a new generation, so a reader never
-//! mistakes another record for one that it has.
+//! The file starts with its *generation*, which is eight random bytes. *Frames* follow. A frame has the length and the
+//! CRC-32C of a record, in four little-endian bytes each, and then the record.
+//!
+//! A damaged frame is dropped and the later frames are kept, so each record must make sense without the others.
+//! Whenever records are removed, the file is written again with a new generation. A reader that remembers its position
+//! as a [`Cursor`], such as another PC that fetches new findings, then starts from the beginning. Otherwise it would
+//! skip the records that have moved in front of its old offset.
 
 use std::fs::File;
 use std::io::ErrorKind::{InvalidData, NotFound, UnexpectedEof};
@@ -17,15 +20,18 @@ use serde::{Deserialize, Serialize};
 use super::{create_parent, write_durably};
 use crate::error::{IoContext, Result};
 
+/// The length of the generation at the start of the file.
 const HEAD_BYTES: usize = 8;
+/// The length and the checksum in front of each record.
 const FRAME_HEAD_BYTES: usize = 8;
 /// A buffer of this size stays in the processor's cache.
 const BUFFER_BYTES: usize = 128 << 10;
 
-/// An open log. Only one may exist for a file.
+/// An open log. There must be only one `AppendLog` for a file, because it remembers where the file ends.
 #[derive(Debug)]
 pub struct AppendLog {
     path: PathBuf,
+    /// The end of the last intact frame. Its offset is 0 until the file has a header.
     end: Cursor,
 }
 
@@ -34,11 +40,11 @@ pub struct AppendLog {
 pub struct Cursor {
     /// The generation of the file.
     pub generation: [u8; HEAD_BYTES],
-    /// The bytes before it.
+    /// The number of bytes before the position.
     pub offset: u64,
 }
 
-/// Where a record is in a log, until its records are replaced.
+/// The byte range of one record in a log. It is valid until [`AppendLog::replace`] is called.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Span {
     start: u64,
@@ -68,11 +74,11 @@ impl Span {
 }
 
 impl AppendLog {
-    /// Passes each intact record to `take`. If the file is missing or damaged, `on_loss` is called before the file
-    /// is repaired.
+    /// Opens a log, and passes each intact record to `take`. If the file is missing or damaged, `on_loss` is called
+    /// first, and then a damaged file is rewritten with its intact records.
     ///
     /// # Errors
-    /// It cannot be read, or it is damaged and cannot be written again.
+    /// The file cannot be read, or it is damaged and cannot be written again, or `on_loss` fails.
     pub fn open(
         path: PathBuf,
         take: impl FnMut(&[u8]),
@@ -81,6 +87,7 @@ impl AppendLog {
         let (end, length) = scan(&path, take).doing("read", &path)?;
         let mut log = Self { path, end };
         if end.offset == 0 {
+            // The file is missing, or shorter than its header. The first append creates it.
             on_loss()?;
         } else if end.offset < length {
             tracing::warn!(path = %log.path.display(), "a part of the file is damaged, and only the rest is kept");
@@ -100,8 +107,8 @@ impl AppendLog {
         scan(path, take).map(drop).doing("read", path)
     }
 
-    /// Passes the record in each span to `take`, which returns whether it is the expected one. Their checksums were
-    /// compared when the log was opened. Ascending spans are the fastest.
+    /// Passes the record in each span to `take`, which returns whether it is the expected record. Checksums are not
+    /// compared again, because that was done when the log was opened. Ascending spans are the fastest.
     ///
     /// # Errors
     /// The file cannot be read, or another program has changed it.
@@ -111,16 +118,16 @@ impl AppendLog {
         }
         let mut read = || {
             let file = File::open(&self.path)?;
-            let mut held = 0..0;
+            let mut buffered = 0..0;
             let mut buffer = Vec::new();
             for span in spans {
-                if span.start < held.start || held.end < span.end {
+                if span.start < buffered.start || buffered.end < span.end {
                     let ahead = self.end.offset.min(span.start + BUFFER_BYTES as u64);
-                    held = span.start..ahead.max(span.end);
-                    buffer.resize((held.end - held.start) as usize, 0);
-                    platform::read_exact_at(&file, &mut buffer, held.start)?;
+                    buffered = span.start..ahead.max(span.end);
+                    buffer.resize((buffered.end - buffered.start) as usize, 0);
+                    platform::read_exact_at(&file, &mut buffer, buffered.start)?;
                 }
-                let [start, end] = [span.start, span.end].map(|at| (at - held.start) as usize);
+                let [start, end] = [span.start, span.end].map(|at| (at - buffered.start) as usize);
                 if !take(&buffer[start..end]) {
                     return Err(InvalidData.into());
                 }
@@ -136,10 +143,11 @@ impl AppendLog {
         read().map_err(explained).doing("read", &self.path)
     }
 
-    /// Appends records durably. None of them may be empty.
+    /// Appends records, and returns once they are on the disk. No record may be empty, because an empty frame counts as
+    /// damage.
     ///
     /// # Errors
-    /// They cannot be written. The next records take their place.
+    /// The records cannot be written. The next append overwrites whatever part of them has reached the file.
     pub fn append(&mut self, records: impl IntoIterator<Item: AsRef<[u8]>>) -> Result<()> {
         if self.end.offset == 0 {
             return self.replace(records);
@@ -147,7 +155,7 @@ impl AppendLog {
         let bytes = framed(Vec::new(), records);
         let append = || {
             let file = File::options().write(true).open(&self.path)?;
-            // This removes what a failed attempt has left.
+            // Cut off what a failed append may have left behind the end.
             file.set_len(self.end.offset)?;
             platform::write_all_at(&file, &bytes, self.end.offset)?;
             file.sync_data()
@@ -157,7 +165,7 @@ impl AppendLog {
         Ok(())
     }
 
-    /// Replaces all records durably.
+    /// Replaces all records durably, and starts a new generation.
     ///
     /// # Errors
     /// They cannot be written.
@@ -173,8 +181,9 @@ impl AppendLog {
         Ok(())
     }
 
-    /// Up to `limit` bytes of frames after a cursor, or from the start if it is not one of this file. Also returns
-    /// where they begin, and whether more follow.
+    /// Reads up to `limit` bytes of frames after `cursor`, or from the first frame if the cursor does not fit this
+    /// file. Returns the position at which the bytes begin, the bytes, and whether more follow. The last frame may be
+    /// incomplete, so decode the bytes with [`AppendLog::records`].
     ///
     /// # Errors
     /// The file cannot be read.
@@ -210,8 +219,10 @@ impl AppendLog {
     }
 }
 
-/// Passes each intact record to `take`. Up to the first damage, one is in memory at a time. Returns the end of that
-/// part, and the length of the file.
+/// Passes each intact record of a file to `take`. Returns the position of the first damage, which is the end of the
+/// file if there is none, and the length of the file.
+///
+/// Up to the first damage, only one record is in memory at a time. The rest of the file is read as a whole.
 fn scan(path: &Path, mut take: impl FnMut(&[u8])) -> io::Result<(Cursor, u64)> {
     let mut end = Cursor::default();
     let file = match File::open(path) {
@@ -228,6 +239,7 @@ fn scan(path: &Path, mut take: impl FnMut(&[u8])) -> io::Result<(Cursor, u64)> {
             file.read_exact(&mut frame[..FRAME_HEAD_BYTES])?;
             let size = FRAME_HEAD_BYTES
                 + u32::from_le_bytes([frame[0], frame[1], frame[2], frame[3]]) as usize;
+            // A damaged length must not cause a huge allocation.
             if end.offset + size as u64 > length {
                 return io::Result::Ok(());
             }
@@ -255,7 +267,8 @@ fn scan(path: &Path, mut take: impl FnMut(&[u8])) -> io::Result<(Cursor, u64)> {
 
 /// Passes the records of the intact frames among damaged ones to `take`.
 fn salvage(mut frames: &[u8], mut take: impl FnMut(&[u8])) {
-    // Damaged bytes can claim any length, so only a short frame can end the search.
+    // Damaged bytes can claim any length, and a checksum over the whole rest at each offset would be too slow. So the
+    // search resumes only at a frame that fits into `BUFFER_BYTES`.
     let begins_frame = |rest: &[u8]| first_record(&rest[..rest.len().min(BUFFER_BYTES)]).is_some();
     while let Some(start) = (0..frames.len()).find(|start| begins_frame(&frames[*start..])) {
         let (records, length) = AppendLog::records(&frames[start..]);
@@ -264,6 +277,7 @@ fn salvage(mut frames: &[u8], mut take: impl FnMut(&[u8])) {
     }
 }
 
+/// Appends a frame for each record to `bytes`.
 fn framed(mut bytes: Vec<u8>, records: impl IntoIterator<Item: AsRef<[u8]>>) -> Vec<u8> {
     for record in records {
         let record = record.as_ref();
@@ -274,10 +288,12 @@ fn framed(mut bytes: Vec<u8>, records: impl IntoIterator<Item: AsRef<[u8]>>) -> 
     bytes
 }
 
+/// The record in the first frame, and the bytes after that frame. `None` if the frame is incomplete or damaged.
 fn first_record(frames: &[u8]) -> Option<(&[u8], &[u8])> {
     let (length, frames) = frames.split_first_chunk()?;
     let (checksum, frames) = frames.split_first_chunk()?;
     let (record, rest) = frames.split_at_checked(u32::from_le_bytes(*length) as usize)?;
+    // The checksum of an empty record is 0, so a run of zeros would otherwise pass for valid frames.
     (!record.is_empty() && crc32c::crc32c(record) == u32::from_le_bytes(*checksum))
         .then_some((record, rest))
 }

@@ -1,10 +1,12 @@
-//! What the loss or damage of each small file of a library means. `docs/reference/household.md` has the same table,
-//! with the files that only save work.
+//! Notices when one of a library's small files is lost or damaged, and repairs or reports that.
 //!
-//! The folder `spare` has an entry for each of these files that has existed. So a file that has vanished is told from
-//! one that was never written, as in a new, restored or older library.
+//! A missing file usually means that it was never written, as in a new, restored or older library. That reading is
+//! dangerous after a loss: without `secrets.json`, a library would behave as if it had no password. So the folder
+//! `spare` has an entry for each file of [`ALL`] that has ever existed, and a file that is missing although it has an
+//! entry is lost. The loss of a file together with its entry goes unnoticed.
 //!
-//! The loss of a file together with its entry in `spare` goes unnoticed.
+//! `check_all` runs when the library opens, and `StateFile` checks again at each read. `docs/reference/household.md`
+//! has the same table as [`ALL`], and also lists the files that only save work.
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
@@ -21,29 +23,31 @@ use super::{AppendLog, create_parent};
 use crate::folder::layout::Layout;
 use crate::messages;
 
-/// How long people are told about a loss.
-const TOLD_FOR: Duration = Duration::from_secs(3 * 24 * 3600);
+/// How long the status reports a loss.
+const REPORTED_FOR: Duration = Duration::from_secs(3 * 24 * 3600);
 
 /// The first record of a log is within this many bytes.
 const LOG_HEAD_BYTES: u64 = 64 << 10;
 
-/// A file in a library's folder.
+/// A file in a library's folder whose loss matters.
 #[derive(Debug)]
 pub struct SmallFile {
-    /// Its path there.
+    /// The file's path inside the library's folder.
     pub name: &'static str,
     on_loss: OnLoss,
 }
 
+/// What happens when a file is lost, and what its entry in `spare` therefore contains.
 #[derive(Clone, Copy, Debug)]
 enum OnLoss {
-    /// Its reader closes access. An outdated copy could open it, so the spare has only the file's keys, which are
-    /// never removed.
-    Close(MessageText),
-    /// The spare is a copy, and takes its place.
+    /// The file protects access, so reading it fails and its reader denies access. An outdated copy could grant access
+    /// again, so the spare has only the top-level keys of the file's JSON. Kinfolio never removes a key, so a missing
+    /// key means damage.
+    DenyAccess(MessageText),
+    /// The spare is a full copy, and replaces the lost file.
     PutBack,
-    /// People have to act. The spare is empty.
-    Tell(MessageText),
+    /// The loss is only reported, and people have to act. The spare is an empty file.
+    Report(MessageText),
 }
 
 /// The household's secrets. Their loss is over only when the password is known again.
@@ -53,8 +57,8 @@ const TOKEN: &str = "api-token";
 
 /// All files whose loss matters.
 pub const ALL: [SmallFile; 16] = [
-    file(SECRETS, OnLoss::Close(messages::SECRETS_LOST)),
-    file("access.json", OnLoss::Close(messages::SESSIONS_LOST)),
+    file(SECRETS, OnLoss::DenyAccess(messages::SECRETS_LOST)),
+    file("access.json", OnLoss::DenyAccess(messages::SESSIONS_LOST)),
     file("removals.json", OnLoss::PutBack),
     file("updated-folders.json", OnLoss::PutBack),
     file("purges.json", OnLoss::PutBack),
@@ -64,9 +68,9 @@ pub const ALL: [SmallFile; 16] = [
     file("backup-credentials.json", OnLoss::PutBack),
     file("model-download.json", OnLoss::PutBack),
     file("watched/folders.json", OnLoss::PutBack),
-    file(TOKEN, OnLoss::Tell(messages::TOKEN_LOST)),
-    file("in-place.log", OnLoss::Tell(messages::PLACES_LOST)),
-    file("library.toml", OnLoss::Tell(messages::SETTINGS_LOST)),
+    file(TOKEN, OnLoss::Report(messages::TOKEN_LOST)),
+    file("in-place.log", OnLoss::Report(messages::PLACES_LOST)),
+    file("library.toml", OnLoss::Report(messages::SETTINGS_LOST)),
     // Only version 0.4 writes these two. They are deleted once the ledger has their contents.
     file("stolen.json", OnLoss::PutBack),
     file("held-changes", OnLoss::PutBack),
@@ -81,35 +85,36 @@ const fn file(name: &'static str, on_loss: OnLoss) -> SmallFile {
 pub struct LostFile {
     /// See [`SmallFile::name`].
     pub name: &'static str,
-    /// What that means, and what to do.
+    /// What the loss means, and what people should do.
     pub said: Message,
     /// Whether Kinfolio has put it back, so that nobody has to act.
     pub is_repaired: bool,
 }
 
-/// Looks at all files, and puts back those that have a copy. Call it before any is read. A full disk must not keep a
-/// library from opening, so failures are only logged.
+/// Checks all files of the library in `root`, updates their spares, and puts back the lost files that have a copy. Call
+/// this before any of the files is read. A full disk must not keep a library from opening, so failures are only logged.
 pub(crate) fn check_all(root: &Path) {
     for file in &ALL {
-        let guarded = Guarded { file, root };
+        let guarded = GuardedFile { file, root };
         match guarded.content() {
-            Some(content) if guarded.is_intact(&content) => guarded.keep(&content),
+            Some(content) if guarded.is_intact(&content) => guarded.update_spare(&content),
+            // The file was never written.
             None if !guarded.spare().exists() => {}
             _ => drop(guarded.recover()),
         }
     }
 }
 
-/// The losses that people are told about. It blocks.
+/// The losses of the last three days, which the status shows. It blocks.
 pub fn lost(root: &Path) -> Vec<LostFile> {
     let lost = |file: &'static SmallFile| {
-        let guarded = Guarded { file, root };
+        let guarded = GuardedFile { file, root };
         let note = fs::read_to_string(guarded.note()).ok()?;
         let (ms, outcome) = note.split_once(' ')?;
-        let is_recent = now_ms().abs_diff(ms.parse().ok()?) < TOLD_FOR.as_millis() as u64;
+        let is_recent = now_ms().abs_diff(ms.parse().ok()?) < REPORTED_FOR.as_millis() as u64;
         let is_repaired = outcome == REPAIRED;
         let text = match file.on_loss {
-            OnLoss::Close(text) | OnLoss::Tell(text) => text,
+            OnLoss::DenyAccess(text) | OnLoss::Report(text) => text,
             OnLoss::PutBack if is_repaired => messages::FILE_PUT_BACK,
             OnLoss::PutBack => messages::FILE_LOST,
         };
@@ -124,21 +129,21 @@ pub fn lost(root: &Path) -> Vec<LostFile> {
 
 const REPAIRED: &str = "repaired";
 
-/// One of these files in one library.
-pub(super) struct Guarded<'a> {
+/// One of the files of [`ALL`] in a particular library.
+pub(super) struct GuardedFile<'a> {
     file: &'static SmallFile,
     root: &'a Path,
 }
 
-impl<'a> Guarded<'a> {
-    /// `None` for all other files.
+impl<'a> GuardedFile<'a> {
+    /// The guard for the file at `path`. `None` if that is not one of [`ALL`].
     pub(super) fn at(path: &'a Path) -> Option<Self> {
         let file = ALL.iter().find(|file| path.ends_with(file.name))?;
         let root = path.ancestors().nth(file.name.split('/').count())?;
         Some(Self { file, root })
     }
 
-    /// Whether its reader must not take it for one that was never written.
+    /// Whether the file is damaged, or is missing although it has existed. `content` is `None` for a missing file.
     pub(super) fn is_lost(&self, content: Option<&[u8]>) -> bool {
         match content {
             Some(content) => !self.is_intact(content),
@@ -146,17 +151,17 @@ impl<'a> Guarded<'a> {
         }
     }
 
-    /// Whether its reader closes access after a loss.
-    pub(super) fn closes(&self) -> bool {
-        matches!(self.file.on_loss, OnLoss::Close(_))
+    /// Whether the file's reader denies access after a loss.
+    pub(super) fn denies_access(&self) -> bool {
+        matches!(self.file.on_loss, OnLoss::DenyAccess(_))
     }
 
     /// Brings the spare up to date with the content that the file has now.
-    pub(super) fn keep(&self, content: &[u8]) {
+    pub(super) fn update_spare(&self, content: &[u8]) {
         let spare = match self.file.on_loss {
-            OnLoss::Close(_) => Vec::from_iter(keys(content)).join("\n").into_bytes(),
+            OnLoss::DenyAccess(_) => Vec::from_iter(keys(content)).join("\n").into_bytes(),
             OnLoss::PutBack => content.to_vec(),
-            OnLoss::Tell(_) => Vec::new(),
+            OnLoss::Report(_) => Vec::new(),
         };
         if fs::read(self.spare()).ok().as_ref() != Some(&spare) {
             write(&self.spare(), &spare);
@@ -169,7 +174,8 @@ impl<'a> Guarded<'a> {
             matches!(self.file.on_loss, OnLoss::PutBack) && is_well_formed(self.file.name, copy)
         });
         if copy.is_some() && copy == self.content() {
-            // Nothing has changed it, so a later version has written it.
+            // The file equals its spare, so it is not damaged. A later version has written it in a format that this
+            // version cannot decode.
             return None;
         }
         tracing::warn!(
@@ -180,31 +186,34 @@ impl<'a> Guarded<'a> {
         write(&self.note(), format!("{} {outcome}", now_ms()).as_bytes());
         match &copy {
             Some(copy) => write(&self.root.join(self.file.name), copy),
-            None if self.closes() => {}
-            // It is reported once, and counts as never written from now on.
+            // The spare stays, so that each later read fails too.
+            None if self.denies_access() => {}
+            // Without its spare, the file counts as never written. So the loss is recorded only once.
             None => drop(files::remove_file(self.spare())),
         }
         copy
     }
 
+    /// Whether `content` is well formed and has lost nothing in comparison with the spare.
     fn is_intact(&self, content: &[u8]) -> bool {
         let spare = fs::read(self.spare()).unwrap_or_default();
         if !is_well_formed(self.file.name, content) {
             return false;
         }
         match self.file.on_loss {
-            OnLoss::Close(_) => {
+            OnLoss::DenyAccess(_) => {
                 let keys = keys(content);
                 String::from_utf8_lossy(&spare)
                     .lines()
                     .all(|key| keys.contains(key))
             }
+            // A file that is only the beginning of its spare was cut off.
             OnLoss::PutBack => content.len() >= spare.len() || !spare.starts_with(content),
-            OnLoss::Tell(_) => true,
+            OnLoss::Report(_) => true,
         }
     }
 
-    /// Of a log, only the beginning.
+    /// The content of the file, or only its beginning if it is a log. `None` if it cannot be read.
     fn content(&self) -> Option<Vec<u8>> {
         let limit = if is_log(self.file.name) {
             LOG_HEAD_BYTES
@@ -217,13 +226,14 @@ impl<'a> Guarded<'a> {
         Some(content)
     }
 
+    /// The path of the file's entry in the folder `spare`.
     pub(super) fn spare(&self) -> PathBuf {
         Layout::new(self.root)
             .spare()
             .join(self.file.name.replace('/', "-"))
     }
 
-    /// Has the time and the outcome of its last loss.
+    /// The path of the file that records the time and the outcome of the last loss.
     fn note(&self) -> PathBuf {
         self.spare().with_added_extension("lost")
     }
@@ -253,13 +263,15 @@ fn is_well_formed(name: &str, content: &[u8]) -> bool {
     !content.is_empty()
 }
 
-/// Whether a person can have written this. A token that is only too short is their mistake, which they are told about.
+/// Whether a person can have written `content` as a token. Such a file is not replaced, even if the token is too short.
+/// Reading the token reports that mistake instead.
 pub(crate) fn may_be_token(content: &[u8]) -> bool {
     let text = kinfolio_common::text::decode(content).unwrap_or_default();
     text.contains(|letter: char| letter.is_ascii_alphanumeric())
         && !text.contains(|letter: char| letter.is_control() && !letter.is_whitespace())
 }
 
+/// The top-level keys of a JSON object. Anything else has none.
 fn keys(json: &[u8]) -> BTreeSet<String> {
     match serde_json::from_slice(json) {
         Ok(Value::Object(object)) => object.into_iter().map(|(key, _)| key).collect(),

@@ -1,4 +1,8 @@
-//! A small file with one value, which is replaced as a whole. After a crash it has the old or the new value.
+//! A small file that holds one value and is replaced as a whole. After a crash it has either the old or the new value.
+//!
+//! Choose the method by what a loss means: [`StateFile::read`] for a value that exists nowhere else,
+//! [`StateFile::read_if_intact`] for a value that can be found out again, and [`StateFile::read_cache`] for a value
+//! that only saves work.
 
 use std::io;
 use std::path::PathBuf;
@@ -8,11 +12,13 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::read_if_present;
-use super::small_files::Guarded;
+use super::small_files::GuardedFile;
 use crate::error::{IoContext, LibraryError, Result};
 
-/// The file of a value. Only its owner can read it. Those who write it take turns by their own lock.
-/// The released formats have no checksum, so damage is only noticed if the value cannot be decoded.
+/// The file that holds a value of type `T`. Only the owner's account can read it. This type has no lock, so callers
+/// that write concurrently need their own.
+///
+/// The released formats have no checksum, so damage is noticed only if the value cannot be decoded.
 pub struct StateFile<T> {
     path: PathBuf,
     encode: fn(&T) -> Option<Vec<u8>>,
@@ -63,13 +69,14 @@ impl<T> StateFile<T> {
         let damage = || LibraryError::DamagedFile {
             path: self.path.clone(),
         };
-        let lost = Guarded::at(&self.path);
+        let lost = GuardedFile::at(&self.path);
         let Some(lost) = lost.filter(|file| is_damaged || file.is_lost(content.as_deref())) else {
             return if is_damaged { Err(damage()) } else { Ok(value) };
         };
         match lost.recover() {
             Some(copy) => (self.decode)(&copy).map(Some).ok_or_else(damage),
-            None if content.is_none() && !lost.closes() => Ok(None),
+            // The loss is recorded, and a file that does not protect access starts again without a value.
+            None if content.is_none() && !lost.denies_access() => Ok(None),
             None => Err(damage()),
         }
     }
@@ -96,12 +103,12 @@ impl<T> StateFile<T> {
         self.write_with(value, files::replace_durably)
     }
 
-    /// Deletes the file for good, so that it is neither put back nor missed.
+    /// Deletes the file on purpose. Its spare is deleted too, so the file is neither put back nor reported as lost.
     ///
     /// # Errors
     /// It cannot be deleted.
     pub fn remove(&self) -> Result<()> {
-        let spare = Guarded::at(&self.path).map(|guarded| guarded.spare());
+        let spare = GuardedFile::at(&self.path).map(|guarded| guarded.spare());
         for path in spare
             .iter()
             .chain([&self.path])
@@ -112,7 +119,7 @@ impl<T> StateFile<T> {
         Ok(())
     }
 
-    /// Reads a value that only saves work. `None` whatever is wrong.
+    /// Reads a value that only saves work. Returns `None` after any error.
     pub fn read_cache(&self) -> Option<T> {
         self.read().ok().flatten()
     }
@@ -133,8 +140,8 @@ impl<T> StateFile<T> {
             super::create_parent(&self.path)?;
             let bytes = (self.encode)(value).ok_or(io::ErrorKind::InvalidData)?;
             replace(&self.path, &bytes)?;
-            if let Some(guarded) = Guarded::at(&self.path) {
-                guarded.keep(&bytes);
+            if let Some(guarded) = GuardedFile::at(&self.path) {
+                guarded.update_spare(&bytes);
             }
             io::Result::Ok(())
         };

@@ -1,4 +1,7 @@
-//! Copies a closed library, and reads each copy back.
+//! Copies a closed library to another folder, for a move to another disk.
+//!
+//! The old library is deleted afterwards and may hold the only copy of a photo. So each file is synced, and its copy is
+//! read again and compared by its hash.
 
 use std::fs::{self, File};
 use std::io;
@@ -16,8 +19,12 @@ use crate::projection::rebuilding::Progress;
 /// What must stay free on the new disk, so that the library opens there.
 const SPARE_BYTES: u64 = 16 << 20;
 
-/// Copies everything durably. The file that makes the folder a library comes last.
-pub(super) fn copy(old: &Layout, new: &Layout, go_on: &dyn Fn(Progress) -> bool) -> Result<()> {
+/// Copies the library durably. `library.toml` comes last, so an interrupted copy never counts as a library.
+pub(super) fn copy(
+    old: &Layout,
+    new: &Layout,
+    on_progress: &dyn Fn(Progress) -> bool,
+) -> Result<()> {
     let size = |entry: &DirEntry| entry.metadata().map_or(0, |found| found.len());
     let of: u64 = entries(old).flatten().map(|entry| size(&entry)).sum();
     let free = fs4::available_space(new.root()).doing("measure", new.root())?;
@@ -33,7 +40,7 @@ pub(super) fn copy(old: &Layout, new: &Layout, go_on: &dyn Fn(Progress) -> bool)
     let mut folders = vec![new.root().to_owned()];
     for entry in entries(old) {
         let entry = entry.map_err(io::Error::from).doing("read", old.root())?;
-        if !go_on(Progress { done, of }) {
+        if !on_progress(Progress { done, of }) {
             return Err(LibraryError::Closing);
         }
         let from = entry.path();
@@ -60,8 +67,9 @@ pub(super) fn copy(old: &Layout, new: &Layout, go_on: &dyn Fn(Progress) -> bool)
     above.doing("write", new.root())
 }
 
+/// All files and folders to copy, except the settings, the lock, temporary files and the marker of a move.
 fn entries(library: &Layout) -> impl Iterator<Item = walkdir::Result<DirEntry>> {
-    let apart = [
+    let excluded = [
         library.lock(),
         library.settings(),
         library.scratch(),
@@ -69,9 +77,10 @@ fn entries(library: &Layout) -> impl Iterator<Item = walkdir::Result<DirEntry>> 
     ];
     let walk = WalkDir::new(library.root()).min_depth(1).follow_links(true);
     walk.into_iter()
-        .filter_entry(move |entry| apart.iter().all(|path| path != entry.path()))
+        .filter_entry(move |entry| excluded.iter().all(|path| path != entry.path()))
 }
 
+/// Copies one file with its modification time and permissions, and verifies the copy.
 fn copy_file(from: &Path, to: &Path) -> io::Result<()> {
     let mut source = File::open(from)?;
     let found = source.metadata()?;

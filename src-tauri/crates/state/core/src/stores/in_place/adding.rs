@@ -1,7 +1,10 @@
-//! Adds folders and files to the list, and decides which folder a file is in.
+//! Adds folders and files to the list when they are imported in place, and decides which listed folder each file
+//! belongs to.
 //!
-//! A folder inside an imported one is a part of that, unless it is followed by itself or is on another disk. A file
-//! belongs to the innermost listed folder on its disk.
+//! A file belongs to the innermost listed folder on its disk. A folder inside an imported folder is not listed
+//! separately, unless it is followed on its own or is on another disk. For example, importing `Pictures` after
+//! `Pictures/2019` leaves one listed folder, which takes over the files. A disk that is mounted inside `Pictures` stays
+//! a separate folder, because it can be disconnected on its own.
 
 use std::collections::{BTreeMap, HashMap};
 use std::path::{Component, Path, PathBuf};
@@ -20,7 +23,8 @@ use super::{InPlace, key_of};
 use crate::error::Result;
 
 impl InPlace {
-    /// Notes durably that a person imports these folders in place. One of them may be a listed folder that has moved.
+    /// Notes durably that a person imports these folders in place. A folder that has the files of a missing listed
+    /// folder is taken for that folder's new location.
     pub fn add_folders(&self, paths: &[PathBuf]) -> Result<()> {
         self.locate_all()?;
         paths
@@ -28,19 +32,19 @@ impl InPlace {
             .try_for_each(|path| self.add_folder(path, None))
     }
 
-    /// Notes durably that the new photos of a folder are added.
+    /// Notes durably that a folder is followed, which means that its new photos are added automatically.
     pub fn follow(&self, path: &Path, following: Following) -> Result<()> {
         self.locate_all()?;
         self.add_folder(path, Some(following))
     }
 
-    /// The same for a folder that an older version has followed. Only the list is asked which folder the path means,
-    /// because another disk may be there now.
+    /// As [`InPlace::follow`], for a folder that an older version has followed. The path is only looked up in the list
+    /// and not in the file system, because another disk may be connected there now.
     pub fn follow_listed(&self, path: &Path, following: Following) -> Result<()> {
         let listed = self
             .folders()
             .into_iter()
-            .find(|one| one.folder.path == path);
+            .find(|status| status.folder.path == path);
         match listed {
             Some(listed) => self.change_folder(listed.folder.id, |folder| {
                 folder.following = Some(following);
@@ -56,25 +60,27 @@ impl InPlace {
         }
     }
 
-    /// Notes durably where originals are. If one has lost a file, it has moved to the new path.
+    /// Notes durably that these files are originals in place. If an original has lost one of its listed files, the new
+    /// path counts as a move of that file.
     pub fn add(&self, files: Vec<(FileHash, FileInPlace)>) -> Result<()> {
         let was_empty = self.is_empty();
-        let mut homes = Homes::new(self);
+        let mut recorder = FileRecorder::new(self);
         for (id, FileInPlace { path, state }) in files {
             let top = path.parent().unwrap_or(&path);
             match self.lost_file(id, &path) {
-                Some(lost) => homes.move_file(&lost, &path, state, true, top),
-                None => drop(homes.add_file(id, &path, state, true, top)),
+                Some(lost) => recorder.move_file(&lost, &path, state, true, top),
+                None => drop(recorder.add_file(id, &path, state, true, top)),
             }
         }
-        homes.write()?;
+        recorder.write()?;
         if was_empty {
             self.file_news.send_replace(());
         }
         Ok(())
     }
 
-    /// Lists the second copies of which a version before 0.5 has noted only the keys.
+    /// Lists the second copies that a version before 0.5 has seen. That version stored only the keys of their paths, so
+    /// each folder is walked once to find the paths again.
     pub fn list_older_copies(&self) -> Result<()> {
         for status in self.folders() {
             let folder = status.folder;
@@ -95,18 +101,19 @@ impl InPlace {
                 let Some(copies) = self.shares.ask(&folder.disk, walk) else {
                     continue;
                 };
-                let mut homes = Homes::new(self);
+                let mut recorder = FileRecorder::new(self);
                 for (id, path, size) in copies {
-                    homes.add_file(id, &path, FileState::of_size(size), false, &folder.path);
+                    recorder.add_file(id, &path, FileState::of_size(size), false, &folder.path);
                 }
-                homes.write()?;
+                recorder.write()?;
             }
             self.change_folder(folder.id, |folder| folder.has_unlisted_copies = false)?;
         }
         Ok(())
     }
 
-    /// Lists files again that damage has taken off the list. Each has its path inside the folder, and its length.
+    /// Lists files again that were lost from the list because the log was damaged or deleted. The caller reconstructs
+    /// them from the ledger.
     pub fn list_again(&self, folder: &Folder, files: &[super::Sought]) -> Result<()> {
         let listed = self.folder(folder.id).map(|status| status.folder);
         let mut records = Vec::from_iter(listed.is_none().then(|| Record::folder(folder.clone())));
@@ -119,7 +126,8 @@ impl InPlace {
         self.locate(&[folder.id].into())
     }
 
-    /// The file of an original that is no longer at its path, if a file at another `path` may be the same one.
+    /// A listed file of the original `id` that is no longer at its path, and so may have moved to `path`. One with the
+    /// same path or file name is preferred.
     fn lost_file(&self, id: FileHash, path: &Path) -> Option<ListedFile> {
         let files = self.files_of(&id);
         if files.is_empty()
@@ -131,15 +139,17 @@ impl InPlace {
         }
         let lost = files.into_iter().filter(|file| {
             let location = self.table.lock().location(file.folder());
+            // A file on a disk that is not connected is not lost. The new file is a second copy then.
             let is_connected = matches!(location, Location::Here | Location::NoFolder);
             file.mark() != Mark::Listed || is_connected && self.probe(file) == Probe::Lacking
         });
         lost.max_by_key(|file| (file.path == path, file.path.file_name() == path.file_name()))
     }
 
+    /// Lists the folder at `path` as imported, or updates its entry if it is listed already.
     pub(super) fn add_folder(&self, path: &Path, following: Option<Following>) -> Result<()> {
         let mut new = self.folder_at(path);
-        if self.listed_at(&new).is_none() && self.take_for_moved(&new)? {
+        if self.listed_at(&new).is_none() && self.adopt_if_moved(&new)? {
             new = self.folder_at(path);
         }
         if let Some(id) = self.listed_at(&new) {
@@ -159,7 +169,7 @@ impl InPlace {
         self.locate(&[id].into())
     }
 
-    /// A new folder for a path.
+    /// Describes the folder at `path` with a new id, without listing it.
     fn folder_at(&self, path: &Path) -> Folder {
         let path = &without_dots(path);
         match (path.canonicalize(), platform::disk_of(path)) {
@@ -168,7 +178,8 @@ impl InPlace {
         }
     }
 
-    /// A new folder that is taken to be on the disk of the listed folder around it.
+    /// As `folder_at`, but without asking the file system. The folder is assumed to be on the disk of the listed folder
+    /// that contains it.
     fn folder_by_list(&self, path: &Path) -> Folder {
         let around = self.folders().into_iter().find_map(|status| {
             let mut real = status.folder.real;
@@ -181,15 +192,17 @@ impl InPlace {
 
     fn listed_at(&self, new: &Folder) -> Option<FolderId> {
         let mut folders = self.folders().into_iter().map(|status| status.folder);
-        let listed = folders.find(|one| one.real == new.real && one.is_on(&new.disk));
+        let listed = folders.find(|folder| folder.real == new.real && folder.is_on(&new.disk));
         listed.map(|folder| folder.id)
     }
 
-    /// Whether a new folder has the files of one that is gone or away. Then it takes that one's place.
-    fn take_for_moved(&self, new: &Folder) -> Result<bool> {
+    /// Checks whether a newly imported folder has the files of a listed folder that is gone or away. If so, it is
+    /// recorded as that folder's new location or as its copy, and the result is true.
+    fn adopt_if_moved(&self, new: &Folder) -> Result<bool> {
         for status in self.folders() {
             let old = &status.folder;
             let whole = Path::new("");
+            // Try a sample first, because comparing all files is slow.
             let sample = self.sample(old.id);
             if status.location == Location::Here
                 || !self
@@ -215,20 +228,23 @@ impl InPlace {
     }
 }
 
-/// The records that list a folder, and give it the listed files that are in it. There are none if it is only a part of
-/// another folder.
+/// The records that list a new folder and move the listed files inside it over to it. There are none if the folder is
+/// not followed and lies inside an imported folder.
 fn records_for_new(table: &Table, new: &Folder) -> Vec<Record> {
     let folders = table.folders.values().map(|row| &row.folder);
-    let on_disk =
-        Vec::from_iter(folders.filter(|one| one.is_on(&new.disk) && one.path.is_absolute()));
-    let is_around =
-        |one: &&Folder| one.is_imported && !one.is_given_up && new.real.starts_with(&one.real);
+    let on_disk = Vec::from_iter(
+        folders.filter(|folder| folder.is_on(&new.disk) && folder.path.is_absolute()),
+    );
+    let is_around = |folder: &&Folder| {
+        folder.is_imported && !folder.is_given_up && new.real.starts_with(&folder.real)
+    };
     if new.following.is_none() && on_disk.iter().any(is_around) {
         return Vec::new();
     }
     let mut records = vec![Record::folder(new.clone())];
     for old in on_disk {
         let is_inside = old.real.starts_with(&new.real);
+        // A followed folder inside the new folder keeps its files, and an unrelated folder has none to give.
         if is_inside && old.following.is_some() || !is_inside && !new.real.starts_with(&old.real) {
             continue;
         }
@@ -249,7 +265,7 @@ fn records_for_new(table: &Table, new: &Folder) -> Vec<Record> {
     records
 }
 
-/// The same path without `..`, which would keep it from being the start of the paths in it.
+/// Resolves `..` in a path. With it, the path would not be a prefix of the paths of the files inside.
 fn without_dots(path: &Path) -> PathBuf {
     let has_dots = path.components().any(|name| name == Component::ParentDir);
     let real = has_dots.then(|| path.canonicalize().ok()).flatten();
@@ -257,7 +273,8 @@ fn without_dots(path: &Path) -> PathBuf {
 }
 
 impl Table {
-    /// The keys of the paths that have a listed original but no file on the list, each with its length.
+    /// The path keys that are known to belong to a listed original but have no file on the list, each with that
+    /// original and its length.
     fn unlisted_copies(&self) -> HashMap<super::PathKey, (FileHash, u64)> {
         let copies = self.by_path.iter().filter_map(|(key, id)| {
             let entries = self.files.get(id)?;
@@ -268,18 +285,20 @@ impl Table {
     }
 }
 
-/// Finds the folders of files, and collects the records that put the files there.
-pub(super) struct Homes<'a> {
+/// Adds and moves many files in one write. It finds the listed folder of each file, creates a folder if there is none,
+/// and collects the records until [`FileRecorder::write`] is called.
+pub(super) struct FileRecorder<'a> {
     list: &'a InPlace,
     folders: BTreeMap<FolderId, Folder>,
-    /// For each directory that was asked about: its folder, and its path inside that.
+    /// A cache of `folder_for`: for each directory, its listed folder and its path inside that folder.
     directories: HashMap<PathBuf, (FolderId, PathBuf)>,
     records: Vec<Record>,
-    /// For each folder that files have left: where to, and how many of them went with their whole directory.
+    /// For each folder that files have left: the folder to which the last of them went, and how many of them moved
+    /// together with their whole directory.
     left: BTreeMap<FolderId, (FolderId, usize)>,
 }
 
-impl<'a> Homes<'a> {
+impl<'a> FileRecorder<'a> {
     pub(super) fn new(list: &'a InPlace) -> Self {
         let folders = list.folders().into_iter().map(|status| status.folder);
         Self {
@@ -291,7 +310,8 @@ impl<'a> Homes<'a> {
         }
     }
 
-    /// Lists a file, and returns where. If it is in no listed folder, `top` becomes one.
+    /// Lists a file, and returns its folder and its path inside that. If the file is in no listed folder, `top` is
+    /// listed as a new folder.
     pub(super) fn add_file(
         &mut self,
         id: FileHash,
@@ -304,9 +324,10 @@ impl<'a> Homes<'a> {
         let (folder, below) = match self.directories.get(directory) {
             Some(known) => known.clone(),
             None => {
-                let home = self.home_of(directory, top);
-                self.directories.insert(directory.to_owned(), home.clone());
-                home
+                let location = self.folder_for(directory, top);
+                self.directories
+                    .insert(directory.to_owned(), location.clone());
+                location
             }
         };
         let inside = below.join(path.file_name().unwrap_or_default());
@@ -345,7 +366,7 @@ impl<'a> Homes<'a> {
             Record::Moved(Move::new(file.id, from, Some(to))),
         ]);
         if folder != file.folder() {
-            // A share is not asked, because it may hang.
+            // Do not look at a network share, because it may hang.
             let may_ask = self
                 .folders
                 .get(&file.folder())
@@ -372,12 +393,14 @@ impl<'a> Homes<'a> {
             let (Some(old), Some(new)) = (list.folder(old), list.folder(new)) else {
                 continue;
             };
-            // New photos may be put there from now on. One photo that was sorted elsewhere does not say that.
+            // If most files or a whole directory have moved, the family may put new photos into the new folder from now
+            // on, so a person is asked. A single photo that was sorted elsewhere is no such sign.
             let is_abandoned =
                 !new.folder.is_imported && (new.files >= old.files.max(2) || with_directory > 1);
             list.change_folder(old.folder.id, |folder| {
                 if new.folder.following.is_some() {
-                    // A folder that was only emptied, such as an inbox, gets new photos.
+                    // A folder that was only emptied, such as an inbox, still gets new photos. So it has a successor
+                    // only if it is gone too.
                     folder.has_successor |= old.files == 0 && old.location != Location::Here;
                 } else if is_abandoned && folder.following.is_some() {
                     folder.destinations.insert(new.folder.id);
@@ -390,7 +413,9 @@ impl<'a> Homes<'a> {
         Ok(())
     }
 
-    fn home_of(&mut self, directory: &Path, top: &Path) -> (FolderId, PathBuf) {
+    /// The listed folder of a directory, and the directory's path inside it. If no listed folder on the same disk
+    /// contains the directory, a new folder is listed.
+    fn folder_for(&mut self, directory: &Path, top: &Path) -> (FolderId, PathBuf) {
         let directory = &without_dots(directory);
         let real = directory
             .canonicalize()
@@ -420,13 +445,14 @@ impl<'a> Homes<'a> {
         {
             return (folder.id, inside);
         }
-        // A disk that is mounted or linked inside an imported folder can be away by itself.
+        // A disk that is mounted or linked inside an imported folder becomes a folder of its own, because it can be
+        // disconnected on its own.
         let is_on_disk = |path: &&Path| platform::disk_of(path).ok() == disk;
         let outer = others.iter().find(|(folder, _)| folder.is_imported);
         let mounted = outer.and_then(|(outer, _)| {
             let inside = directory
                 .ancestors()
-                .take_while(|one| one.starts_with(&outer.path));
+                .take_while(|ancestor| ancestor.starts_with(&outer.path));
             inside.take_while(is_on_disk).last()
         });
         let top = without_dots(top);
@@ -437,7 +463,7 @@ impl<'a> Homes<'a> {
         });
         let real = top.canonicalize().unwrap_or_else(|_| top.to_owned());
         let new = Folder::at(top, real, disk.unwrap_or_default());
-        let home = (
+        let location = (
             new.id,
             directory
                 .strip_prefix(top)
@@ -446,6 +472,6 @@ impl<'a> Homes<'a> {
         );
         self.records.push(Record::folder(new.clone()));
         self.folders.insert(new.id, new);
-        home
+        location
     }
 }

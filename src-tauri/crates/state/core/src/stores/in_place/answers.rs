@@ -1,6 +1,9 @@
-//! The three answers to *Where is this folder now?*: a person chooses it, gets its files back, or gives it up.
+//! Carries out a person's answer to *Where is this folder now?*, which is asked when a folder in place is missing.
 //!
-//! An answer is planned first and carried out afterwards, so one that is refused changes nothing.
+//! The person can choose the folder's new location ([`InPlace::choose`]), get its files back from the backup
+//! ([`InPlace::get_back`]), or give it up ([`InPlace::give_up`]). The first two answers are checked by
+//! [`InPlace::plan_choice`] and [`InPlace::plan_new_place`] before they are carried out, so a refused answer changes
+//! nothing.
 
 mod error;
 mod new_place;
@@ -17,7 +20,7 @@ use kinfolio_stores::FileState;
 use walkdir::WalkDir;
 
 use super::folder::{Clones, Folder, Location, Question};
-use super::likely::{Likeness, Match, Top, is_on_card, is_searched};
+use super::likely::{Likeness, Match, SearchRoot, is_on_card, is_searched};
 use super::table::{Entry, ListedFile, Mark, Record};
 use super::{InPlace, key_of_real};
 use crate::error::{IoContext, Result};
@@ -25,12 +28,12 @@ use crate::error::{IoContext, Result};
 pub use error::AnswerError;
 pub use new_place::NewFolder;
 
-/// A file of which only the ledger knows.
+/// A file that is known only from the ledger, such as a file of a lost PC.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sought {
-    /// Its original.
+    /// The file's hash.
     pub id: FileHash,
-    /// Its path in its folder.
+    /// The file's path inside its folder.
     pub inside: PathBuf,
     /// Its length in bytes.
     pub size: u64,
@@ -41,18 +44,18 @@ pub struct Asked {
     folder: Folder,
     files: Vec<ListedFile>,
     location: Location,
-    /// Whether it is not on the list yet, because it was another device's.
+    /// Whether the folder is not on this device's list yet, because it belonged to another device.
     is_new: bool,
 }
 
-/// A chosen folder that was found to be the right one.
+/// The plan to use a chosen folder, which [`InPlace::plan_choice`] has accepted.
 pub struct Choice {
     found: Match,
     /// The number of files that were looked for.
     sought: usize,
 }
 
-/// What a chosen folder has.
+/// The result of [`InPlace::choose`]: how many of the files were found.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Chosen {
     /// The files that were found.
@@ -62,6 +65,7 @@ pub struct Chosen {
 }
 
 impl Sought {
+    /// The list's entry for this file in `folder`. It is not trusted until it is hashed.
     pub(super) fn in_folder(&self, folder: &Folder, mark: Mark) -> ListedFile {
         ListedFile {
             id: self.id,
@@ -102,7 +106,7 @@ impl Asked {
         &self.files
     }
 
-    /// The records that put it on the list, if it is not yet.
+    /// The records that put the folder and its files on the list. There are none if it is listed already.
     fn records(&self) -> Vec<Record> {
         let files = self
             .files
@@ -116,7 +120,7 @@ impl Asked {
 }
 
 impl InPlace {
-    /// A listed folder as it is now.
+    /// Locates a listed folder, and collects the files that an answer about it concerns. `None` if it is not listed.
     pub fn asked(&self, id: FolderId) -> Result<Option<Asked>> {
         self.locate(&[id].into())?;
         let Some(status) = self.folder(id) else {
@@ -137,7 +141,8 @@ impl InPlace {
         }))
     }
 
-    /// A likely place that has at least half of the files. It is only a suggestion, and nothing is changed.
+    /// Searches the likely places for a folder that has at least half of the files. The result is only a suggestion,
+    /// and nothing is changed.
     pub fn suggest(&self, asked: &Asked) -> Option<PathBuf> {
         let folder = &asked.folder;
         let places = self.likely_places(folder, &connected_disks());
@@ -149,8 +154,10 @@ impl InPlace {
         (found.has_half() && is_fit).then_some(found.path)
     }
 
-    /// Checks that the folder at `path`, or one inside it, is the one that was asked about. It must have half of the
-    /// files, unless it is meant `anyway`. A wrong folder would be followed, and all its photos imported.
+    /// Checks that the folder at `path`, or a folder inside it, is the folder that was asked about.
+    ///
+    /// It must have half of the files, unless the person insists with `anyway`. A wrong folder would be followed, and
+    /// all its photos would be imported.
     pub fn plan_choice(&self, asked: &Asked, path: &Path, anyway: bool) -> Result<Choice> {
         let Asked { folder, files, .. } = asked;
         let whole = self.chosen_folder(path, files)?;
@@ -158,7 +165,7 @@ impl InPlace {
             self.best_match(
                 folder,
                 files,
-                &[Top::new(path.to_owned(), whole.disk.clone())],
+                &[SearchRoot::new(path.to_owned(), whole.disk.clone())],
                 &|_| true,
             )
         };
@@ -167,7 +174,7 @@ impl InPlace {
         let (count, sought) = match &inside {
             Some(inside) => (inside.found, files.len()),
             _ if is_whole => (whole.found, files.len()),
-            // Its files were found already, and the question is which folder to follow.
+            // The files were found already, and the question is which of their new folders to follow.
             None if files.is_empty() && !folder.destinations.is_empty() => {
                 let is_meant =
                     !self.destinations_at(folder, path).is_empty() || whole.real == folder.real;
@@ -190,7 +197,8 @@ impl InPlace {
         Ok(Choice { found, sought })
     }
 
-    /// Reads the files in the chosen folder from now on. Those that it lacks stay missing.
+    /// Reads the files from the chosen folder from now on. The files that it lacks are searched for, and otherwise stay
+    /// missing.
     pub fn choose(&self, asked: &Asked, Choice { found, sought }: Choice) -> Result<Chosen> {
         let Asked { folder, files, .. } = asked;
         let _alone = self.searching.lock();
@@ -199,9 +207,9 @@ impl InPlace {
             found.real == folder.real && folder.is_on(&found.disk) && folder.path.is_absolute();
         let answered = self.destinations_at(folder, &found.path);
         self.change_folder(folder.id, |folder| {
-            // A choice of the place of the missing files says nothing about the files that are elsewhere.
+            // Only the chosen destinations are answered. The other destinations stay a question.
             folder.destinations.retain(|id| !answered.contains(id));
-            // Somebody who chooses none of the destinations wants none of them followed.
+            // If only destinations were asked about and the person chooses none of them, none is to be followed.
             if files.is_empty() && answered.is_empty() {
                 folder.destinations.clear();
             }
@@ -219,12 +227,13 @@ impl InPlace {
             && found.disk.id == folder.disk.id
             && found.skipped == Path::new("")
         {
+            // The person has picked one of two cloned disks. The files keep their entries.
             self.change_folder(folder.id, |folder| {
                 (folder.path, folder.real, folder.disk) = (found.path, found.real, found.disk);
             })?;
             self.note_found(folder.id)?;
         } else {
-            // Its files may have been found one by one, and belong to the chosen folder from now on.
+            // The files may have been found one by one already. They belong to the chosen folder from now on.
             if files.is_empty() {
                 self.add_folder(&found.path, folder.following.clone())?;
             }
@@ -256,7 +265,7 @@ impl InPlace {
         self.write(asked.records())?;
         self.mark(&self.lacking(asked), Mark::Deleted)?;
         self.change_folder(asked.folder.id, |folder| {
-            // The files that have moved elsewhere are the next question.
+            // If files were missing too, this answer is only about those, and the destinations are the next question.
             if asked.files.is_empty() {
                 folder.destinations.clear();
             }
@@ -292,7 +301,7 @@ impl InPlace {
         }
     }
 
-    /// Those of the files that are listed and not at their paths.
+    /// Those of `files` that are still listed, and are known not to be at their paths.
     fn absent_among(&self, files: &[ListedFile]) -> Vec<ListedFile> {
         let table = self.table.lock();
         let mut listed = Vec::from_iter(files.iter().filter_map(|file| table.current(file)));
@@ -301,7 +310,8 @@ impl InPlace {
         listed
     }
 
-    /// What a folder that a person has chosen has of these files.
+    /// Compares a folder that a person has chosen with `files`. Fails if the path is no folder or is inside the
+    /// library.
     fn chosen_folder(&self, path: &Path, files: &[ListedFile]) -> Result<Match> {
         // It is not known yet whether the folder is on a share.
         let unknown = Disk {
@@ -315,7 +325,8 @@ impl InPlace {
         Ok(found.ok_or_else(|| AnswerError::NotAFolder(escaped_path(path)))?)
     }
 
-    /// How many of the files a folder seems to have at other paths, by their names and lengths. One of them is hashed.
+    /// How many of the files a folder seems to have at other paths, by their names and lengths. Up to three of them are
+    /// hashed, and the result is 0 if all of those have other content.
     fn count_at_other_paths(&self, folder: &Match, files: &[ListedFile]) -> usize {
         let top = folder.path.clone();
         let list = move || {
@@ -332,9 +343,9 @@ impl InPlace {
             });
             std::collections::HashMap::<_, _>::from_iter(named)
         };
-        let there = self.shares.ask(&folder.disk, list).unwrap_or_default();
+        let paths = self.shares.ask(&folder.disk, list).unwrap_or_default();
         let found = files.iter().filter_map(|file| {
-            let path = there.get(&(file.inside().file_name()?.to_owned(), file.state().size))?;
+            let path = paths.get(&(file.inside().file_name()?.to_owned(), file.state().size))?;
             Some((file, path))
         });
         let found = Vec::from_iter(found);

@@ -1,8 +1,9 @@
-//! The folders to which files of a followed folder have moved, and which are not followed.
+//! Tracks the *destinations* of a followed folder: the folders that its files have moved to, and that are not followed
+//! themselves.
 //!
-//! A family that has moved *Norway* to another disk puts its next photos of Norway there. That folder may have private
-//! files too, so a person is asked before it is followed. Each destination stays a question until it has its own
-//! answer, also if it moves again.
+//! A family that has moved *Norway* to another disk puts its next photos of Norway there, and those would silently stay
+//! out of the library. But that folder may have private files too, so a person is asked before it is followed. Each
+//! destination stays a question until it has its own answer, even if it moves again.
 
 use std::path::Path;
 
@@ -14,7 +15,7 @@ use super::table::{FolderRow, Record, Table};
 use crate::error::Result;
 
 impl Table {
-    /// The destinations of a folder about which nobody has answered yet.
+    /// The destinations of a folder that are still a question: they have files, and are not followed.
     pub(super) fn destinations_of<'a>(
         &'a self,
         folder: &'a Folder,
@@ -38,7 +39,8 @@ impl Table {
 }
 
 impl InPlace {
-    /// Notes that files have moved again. Each folder that has `from` as a destination gets `to` as another one.
+    /// Notes that files have moved again, from the folder `from` to the folder `to`. Each folder that has `from` as a
+    /// destination gets `to` as a further destination.
     pub(super) fn note_moved_on(&self, from: FolderId, to: FolderId) -> Result<()> {
         self.change(|table| {
             let folders = table.folders.values().map(|row| &row.folder);
@@ -71,7 +73,7 @@ impl InPlace {
         })
     }
 
-    /// The destinations of a folder that a chosen path is about.
+    /// The destinations of a folder that contain a chosen `path`, or lie inside it.
     pub(super) fn destinations_at(&self, folder: &Folder, path: &Path) -> Vec<FolderId> {
         let table = self.table.lock();
         let is_meant = |row: &&FolderRow| {

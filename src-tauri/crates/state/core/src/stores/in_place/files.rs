@@ -1,4 +1,15 @@
-//! What has become of single files: whether they are unchanged, changed or gone.
+//! Finds out whether single files in place are unchanged, changed or gone.
+//!
+//! A reader of an original calls `unchanged`, and [`InPlace::find`] if that fails. The worker in `ingest/in_place.rs`
+//! checks all files in four steps, of which only the second and third read any content:
+//!
+//! 1. [`InPlace::survey`] compares the length and times of each file with the list.
+//! 2. [`InPlace::check`] hashes the files that differ, and trusts the intact ones again.
+//! 3. [`InPlace::search`] looks elsewhere for the files that are gone.
+//! 4. [`InPlace::absences`] returns the files that are still absent.
+//!
+//! A file that merely cannot be read, as on an unplugged disk, is never reported as absent. Otherwise Kinfolio would
+//! offer to trash photos that still exist.
 
 use std::collections::{BTreeSet, HashSet};
 use std::fs;
@@ -18,24 +29,24 @@ use super::table::{Entry, ListedFile, Mark, Record};
 use super::{InPlace, key_of};
 use crate::error::Result;
 
-/// After a folder has moved, its files are hashed only when somebody needs them for this long, so that they open at
-/// once.
+/// For this long after a folder has moved, its files are hashed only when somebody needs them, so that its photos
+/// open at once.
 const CHECK_DELAY: Duration = Duration::from_secs(30);
 
-/// What has become of an original in place.
+/// What has become of an original in place, from best to worst. The order of the variants matters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Presence {
-    /// It can be read, perhaps at another path.
+    /// A file can be read, perhaps at another path.
     Here,
-    /// That is unknown for now: its disk is not connected, or it cannot be read, or it is being written.
+    /// The answer is unknown for now: the disk is not connected, or the file cannot be read or is being written.
     Away,
-    /// It is gone with its folder, and a person has to say where that is.
+    /// The file is gone with its folder, and a person has to say where that is.
     Missing,
-    /// It was deleted or overwritten.
+    /// The file was deleted or overwritten.
     Gone,
 }
 
-/// The files that are not as they were hashed, in the folders whose disks are connected.
+/// The result of [`InPlace::survey`]: the files on connected disks that are not as they were when they were hashed.
 pub struct Survey {
     pub(super) files: Vec<(ListedFile, Probe)>,
 }
@@ -49,7 +60,8 @@ pub struct Absence {
     pub instead: Instead,
     /// Whether its original has another file.
     pub other: OtherFile,
-    /// Whether the disk may be an earlier clone of the one that has the file. Then nobody has deleted it.
+    /// Whether the connected disk may be an earlier clone of the disk that has the file. Then nobody has deleted the
+    /// file.
     pub may_be_on_clone: bool,
 }
 
@@ -64,14 +76,14 @@ pub enum Instead {
     File(FileHash),
 }
 
-/// The best of the other files of an original.
+/// Whether the original of an absent file has another file, from worst to best. The order of the variants matters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum OtherFile {
-    /// There is none, or it is absent too.
+    /// There is no other file, or it is absent too.
     None,
-    /// It is on a disk that is not connected, or only in a cloud.
+    /// The other file is on a disk that is not connected, or only in a cloud.
     Away,
-    /// It is there.
+    /// The other file is at its path.
     Here,
 }
 
@@ -84,6 +96,7 @@ impl FilesInPlace for InPlace {
         let files = self.files_of(id);
         let is_listed = !files.is_empty();
         let Some(file) = files.into_iter().find(|file| self.is_same(file)) else {
+            // Wake the worker, which finds out what has become of the files.
             if is_listed && self.found.lock().missed.insert(*id) {
                 self.file_news.send_replace(());
             }
@@ -126,12 +139,13 @@ impl InPlace {
         self.check_files_of(id).map(Some)
     }
 
-    /// Whether somebody has needed the file of an original in vain since it was last readable, in this process.
+    /// Whether somebody has tried to read an original since its file was last readable. This is not remembered across
+    /// restarts.
     pub fn was_missed(&self, id: &FileHash) -> bool {
         self.found.lock().missed.contains(id)
     }
 
-    /// Whether an original has a file that exists, as far as that is known without hashing.
+    /// Whether an original has a file that exists or is only away, as far as that is known without hashing.
     pub fn is_there(&self, id: &FileHash) -> bool {
         let files = self.files_of(id);
         files
@@ -146,7 +160,7 @@ impl InPlace {
         let mut files = files.into_iter().flatten().filter(|file| file.key() == key);
         files.any(|file| match self.probe(&file) {
             Probe::Same => true,
-            // It has moved with its folder, and will be hashed anyway.
+            // The file has moved with its folder, and will be hashed anyway.
             Probe::Other(_) => {
                 !file.entry.is_trusted && self.as_other_file(&file) == OtherFile::Here
             }
@@ -167,6 +181,8 @@ impl InPlace {
         self.distrust_file(&file)
     }
 
+    /// Requires a file to be hashed before it is read again. If the system has reported no change of the file, it is
+    /// also remembered as rotten.
     pub(super) fn distrust_file(&self, file: &ListedFile) -> Result<()> {
         let id = file.id;
         if self.is_same(file) {
@@ -187,7 +203,8 @@ impl InPlace {
         })
     }
 
-    /// Looks at all files whose disks are connected, without reading any. Files that are back lose their marks.
+    /// Compares all files on connected disks with the list, without reading any of them. Files that have come back lose
+    /// their marks.
     pub fn survey(&self) -> Result<Survey> {
         let mut files = Vec::new();
         let mut back = Vec::new();
@@ -222,10 +239,11 @@ impl InPlace {
         Ok(Survey { files })
     }
 
-    /// Hashes the files whose state has changed, for about this long. Returns whether some are left.
+    /// Hashes the files of a survey whose state has changed, for about `time`, and trusts the intact files again.
+    /// Returns whether files are left for another call.
     pub fn check(&self, survey: &Survey, time: Duration) -> Result<bool> {
         let began = Instant::now();
-        let resting: HashSet<FolderId> = {
+        let just_moved: HashSet<FolderId> = {
             let table = self.table.lock();
             let rows = table.folders.iter();
             let moved = rows.filter(|(_, row)| {
@@ -241,6 +259,7 @@ impl InPlace {
             let Probe::Other(now) = *probe else {
                 continue;
             };
+            // The file was hashed in this state before, and had other content.
             if self
                 .known_hash(&file.path, now)
                 .is_some_and(|id| id != file.id)
@@ -248,7 +267,7 @@ impl InPlace {
                 continue;
             }
             let may_wait = now.size == file.state().size
-                && resting.contains(&file.folder())
+                && just_moved.contains(&file.folder())
                 && !self.found.lock().missed.contains(&file.id);
             if may_wait || began.elapsed() > time {
                 is_left = true;
@@ -274,7 +293,9 @@ impl InPlace {
                 .files_of(&file.id)
                 .into_iter()
                 .filter(|other| *other != file);
-            let other = others.map(|other| self.worth_for(&file, &other)).max();
+            let other = others
+                .map(|other| self.as_other_file_of(&file, &other))
+                .max();
             absences.push(Absence {
                 instead,
                 other: other.unwrap_or(OtherFile::None),
@@ -282,21 +303,23 @@ impl InPlace {
                 file,
             });
         }
-        // A disk that was pulled out meanwhile looks as if all its files were gone.
-        let folders = BTreeSet::from_iter(absences.iter().map(|one| one.file.folder()));
+        // A disk that was unplugged meanwhile looks as if all its files were gone. So locate the folders again, and
+        // keep only the absences on disks that are still connected.
+        let folders = BTreeSet::from_iter(absences.iter().map(|absence| absence.file.folder()));
         self.locate(&folders)?;
         let table = self.table.lock();
-        absences.retain(|one| {
+        absences.retain(|absence| {
             let is_connected = matches!(
-                table.location(one.file.folder()),
+                table.location(absence.file.folder()),
                 Location::Here | Location::NoFolder
             );
-            is_connected && table.current(&one.file).as_ref() == Some(&one.file)
+            is_connected && table.current(&absence.file).as_ref() == Some(&absence.file)
         });
         Ok(absences)
     }
 
-    /// Does work that reads in the folder of a file. `None` if that is on a share that hangs.
+    /// Runs `work`, which reads in the folder of `file`. Returns `None` if that folder is on a network share that
+    /// hangs.
     pub fn unless_hanging<T: Send + 'static>(
         &self,
         file: &ListedFile,
@@ -305,7 +328,7 @@ impl InPlace {
         self.shares.ask(&self.disk_of(file), work)
     }
 
-    /// Hashes the changed files of an original until one is intact.
+    /// The best [`Presence`] among the files of an original. Changed files are hashed until an intact file is found.
     fn check_files_of(&self, id: FileHash) -> Result<Presence> {
         let mut presences = Vec::new();
         for file in self.files_of(&id) {
@@ -334,7 +357,7 @@ impl InPlace {
                 _ => Presence::Gone,
             });
         }
-        let best = presences.into_iter().min_by_key(|one| *one as u8);
+        let best = presences.into_iter().min_by_key(|presence| *presence as u8);
         Ok(best.unwrap_or(Presence::Gone))
     }
 
@@ -379,7 +402,7 @@ impl InPlace {
         }
     }
 
-    /// What a file is worth if another file of its original is absent.
+    /// Whether `file` can serve its original if another file of that original is absent. Nothing is hashed for this.
     pub(super) fn as_other_file(&self, file: &ListedFile) -> OtherFile {
         let location = self.table.lock().location(file.folder());
         match location {
@@ -399,11 +422,11 @@ impl InPlace {
         }
     }
 
-    /// What `other` is worth now that `absent`, a file of the same original, is gone.
+    /// As `as_other_file`, for the file `other` of the same original as the file `absent`.
     ///
     /// A copy of a followed folder counts as away, even if it is connected. The old photo disk still has every file,
     /// but the family puts new photos into the folder that has just moved, so a person must be asked where that is.
-    fn worth_for(&self, absent: &ListedFile, other: &ListedFile) -> OtherFile {
+    fn as_other_file_of(&self, absent: &ListedFile, other: &ListedFile) -> OtherFile {
         let worth = self.as_other_file(other);
         let table = self.table.lock();
         let folder_of = |file: &ListedFile| Some(&table.folders.get(&file.folder())?.folder);
@@ -415,8 +438,10 @@ impl InPlace {
         }
     }
 
-    /// Deleting a file changes the time of its folder. If that time is from before the file came, the file was never
-    /// on this disk. Windows does not keep such times on FAT, so a person is asked there.
+    /// Whether a missing file may never have been on the connected disk, because that disk is an earlier clone.
+    ///
+    /// Deleting a file changes the time of its folder. If that time is from before the file came, nobody has deleted
+    /// the file on this disk. Windows does not keep such times on FAT, so a person is asked there.
     fn may_be_on_clone(&self, file: &ListedFile) -> bool {
         let Some(status) = self.folder(file.folder()) else {
             return false;
@@ -427,7 +452,10 @@ impl InPlace {
         if status.folder.disk.may_hang || self.is_system_disk(&status.folder.disk) {
             return false;
         }
-        let nearest = file.path.ancestors().find_map(|one| one.metadata().ok());
+        let nearest = file
+            .path
+            .ancestors()
+            .find_map(|ancestor| ancestor.metadata().ok());
         nearest.is_some_and(|folder| file.state().has_come_after(&folder))
     }
 
@@ -437,6 +465,8 @@ impl InPlace {
         row.map(|row| row.folder.disk.clone()).unwrap_or_default()
     }
 
+    /// Whether a file is trusted and can be read, and the system reports the same length and times as when it was
+    /// hashed.
     fn is_same(&self, file: &ListedFile) -> bool {
         let path = file.path.clone();
         let found = self
@@ -465,17 +495,18 @@ impl InPlace {
         self.shares.ask(disk, work).unwrap_or(Probe::Unavailable)
     }
 
-    /// The hash of a file, with its state. `None` if it cannot be read, or changes meanwhile.
+    /// The hash of a file, with its state. A cached hash is used if the state is unchanged. `None` if the file cannot
+    /// be read, or changes meanwhile.
     pub(super) fn hash(&self, disk: &Disk, path: &Path) -> Option<(FileHash, FileState)> {
-        let (own, stop) = (path.to_owned(), self.stop.clone());
+        let (owned_path, stop) = (path.to_owned(), self.stop.clone());
         let known = self.found.lock().hashes.get(path).copied();
         let read = move || {
-            let Probe::Other(now) = probe(&own, None) else {
+            let Probe::Other(now) = probe(&owned_path, None) else {
                 return None;
             };
             match known {
                 Some((state, id)) if state == now => Some((id, state)),
-                _ => Hashed::read(&own, 0, &stop)
+                _ => Hashed::read(&owned_path, 0, &stop)
                     .ok()
                     .map(|read| (read.id, read.file.state)),
             }
@@ -488,6 +519,7 @@ impl InPlace {
         Some((id, state))
     }
 
+    /// The cached hash of a file, if the file was hashed in the state `now`.
     fn known_hash(&self, path: &Path, now: FileState) -> Option<FileHash> {
         let known = self.found.lock().hashes.get(path).copied();
         known.filter(|(state, _)| *state == now).map(|(_, id)| id)

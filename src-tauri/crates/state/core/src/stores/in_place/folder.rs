@@ -1,4 +1,10 @@
-//! A folder in place, and the one function that says which state it is in.
+//! [`Folder`] describes a folder in place, and [`state_of`] decides which state it is in and what a person is asked
+//! about it.
+//!
+//! The state distinguishes a folder that is only *away*, such as one on an unplugged USB disk, from a folder that is
+//! *missing* from its connected disk. An away folder is normal, and raises no question for 90 days. A missing folder is
+//! always a question, because its photos may exist nowhere else, and new photos may be arriving at its new location.
+//! All of the status comes from this one function, so it cannot be green while a followed folder is lost.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -17,23 +23,24 @@ use crate::unseen::is_overdue;
 /// A folder whose files this device reads in place.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Folder {
-    /// Its id in the household.
+    /// The folder's id in the household.
     pub id: FolderId,
-    /// The name with which the folders of its photos begin.
+    /// The folder's name, which is the top level of the folders under which its photos are listed in the library.
     pub name: String,
-    /// Where it was last found, as people spell that. It is empty if this device has never known.
+    /// Where the folder was last found, spelled as people gave it. It is empty for a lost PC's folder that was never
+    /// found on this device.
     pub path: PathBuf,
-    /// The same as a canonical path.
+    /// `path` as a canonical path.
     pub(super) real: PathBuf,
-    /// The disk that it is on, with the place at which that was last connected.
+    /// The folder's disk, with the root at which that was last connected.
     pub disk: Disk,
-    /// Whether a person has imported it. Otherwise single files were imported from it, or have moved there.
+    /// Whether a person has imported the folder. Otherwise single files were imported from it, or have moved there.
     pub is_imported: bool,
     /// Set if new photos in it are added.
     pub following: Option<Following>,
-    /// When it was last here, in Unix milliseconds.
+    /// When the folder was last found, in Unix milliseconds.
     pub seen_ms: i64,
-    /// Whether a person has given it up.
+    /// Whether a person has given the folder up.
     pub(super) is_given_up: bool,
     /// Whether another folder has taken over its files. Nobody is asked about it when it goes.
     pub(super) has_successor: bool,
@@ -43,23 +50,23 @@ pub struct Folder {
     pub(super) clones: Clones,
     /// Whether it may have second copies of which a version before 0.5 has not noted the paths.
     pub(super) has_unlisted_copies: bool,
-    /// The device from which this one has taken it over.
+    /// The lost or removed device from which this device has taken the folder over.
     pub taken_from: Option<DeviceId>,
 }
 
 /// Whether another disk has the same id and the same folder.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub(super) enum Clones {
-    /// None was seen.
+    /// No clone was seen.
     #[default]
     Unknown,
-    /// Both were connected at once.
+    /// The disk and a clone were connected at the same time.
     Seen,
     /// A person has said which of the two is meant.
     Accepted,
 }
 
-/// What the last look at a folder's place has found.
+/// What was at a folder's path when it was last located.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Location {
     /// This process has not looked yet.
@@ -82,17 +89,17 @@ pub enum Location {
 pub struct Status {
     /// The folder.
     pub folder: Folder,
-    /// What the last look has found.
+    /// What was found when the folder was last located.
     pub location: Location,
-    /// What that means.
+    /// The state that follows from that.
     pub state: FolderState,
     /// What a person has to be asked.
     pub question: Option<Question>,
-    /// Its files, without deleted ones.
+    /// The number of its files, without deleted ones.
     pub files: usize,
-    /// Those of them that the question is about.
+    /// The number of its files that the question is about.
     pub missing: usize,
-    /// Those that are still to be written there from the backup.
+    /// The number of its files that are still to be written there from the backup.
     pub wanted: usize,
     /// Another place at which the folder may be.
     pub suggestion: Option<PathBuf>,
@@ -130,6 +137,7 @@ pub(super) fn state_of(row: &FolderRow, now_ms: i64) -> (FolderState, Option<Que
     let asks = |question| (FolderState::Missing, Some(question));
     match location {
         _ if folder.is_given_up => (FolderState::GivenUp, None),
+        // A folder that has no files and expects none can go without a question.
         _ if !is_needed && location != Location::Here => (FolderState::GivenUp, None),
         Location::NoFolder => asks(Question::FolderGone),
         // Unplugging the disk does not answer the question.
@@ -165,9 +173,10 @@ impl Folder {
         }
     }
 
-    /// The folder that a record of the ledger describes, before this device has found it.
+    /// The folder that a record of the ledger describes, before this device has found it. Its `path` is empty.
     pub fn of_record(record: &FolderRecord, taken_from: Option<DeviceId>) -> Self {
-        // The path is only tried on a disk with the same id, where it cannot lead above the root.
+        // The record may come from another device. Without `..`, its path cannot lead above the root of the disk on
+        // which it is tried.
         let names = record.on_disk.split('/').filter(|name| *name != "..");
         Self {
             id: record.id,
@@ -185,7 +194,8 @@ impl Folder {
         }
     }
 
-    /// The same for a record of this device, whose path means something here.
+    /// As [`Folder::of_record`], for a record that this device has written. The record's path is valid here, so it is
+    /// used.
     pub fn of_own_record(record: &FolderRecord) -> Self {
         let mut folder = Self::of_record(record, None);
         folder.has_successor = record.has_successor;
@@ -202,7 +212,8 @@ impl Folder {
         folder
     }
 
-    /// Its path below the root of its disk. `None` if an earlier version has noted the two in different spellings.
+    /// The folder's path below the root of its disk. `None` if an earlier version has recorded the path and the root in
+    /// different spellings.
     pub(super) fn on_disk(&self) -> Option<PathBuf> {
         // On Windows only a canonical path begins with `\\?\`.
         let plain = |path: &Path| PathBuf::from(path.to_string_lossy().trim_start_matches(r"\\?\"));
@@ -228,12 +239,13 @@ impl Folder {
         self.following.is_some() && !self.has_successor
     }
 
-    /// Whether it stands for the whole of a folder with which it shares files, as the folder on a replaced disk does.
+    /// Whether this folder is a copy of the whole folder `other`, as the folder on a replaced disk is. The caller knows
+    /// that the two share files.
     pub(super) fn is_copy_of(&self, other: &Self) -> bool {
         self.id != other.id && (self.has_successor || self.name == other.name)
     }
 
-    /// Whether a connected disk is its own, as far as the ids or the roots tell.
+    /// Whether the folder is on this connected disk: the roots are equal, and so are the ids if both are known.
     pub(super) fn is_on(&self, disk: &Disk) -> bool {
         match (&self.disk.id, &disk.id) {
             (Some(own), Some(other)) => own == other && self.disk.root == disk.root,
@@ -275,7 +287,7 @@ impl Status {
         }
     }
 
-    /// What the ledger keeps of it.
+    /// The record of this folder for the ledger, without its list of directories.
     pub fn record(&self) -> FolderRecord {
         let folder = &self.folder;
         let on_disk = folder.on_disk().unwrap_or_default();
@@ -295,7 +307,7 @@ impl Status {
         }
     }
 
-    /// Whether its files are known to exist: they are here, or were not long ago.
+    /// Whether the folder's files can be assumed to exist: the folder is here, or was seen not long ago.
     pub fn counts(&self) -> bool {
         let is_in_doubt = matches!(
             self.question,
@@ -314,7 +326,7 @@ impl InPlace {
         rows.map(|row| Status::of(row, &table, now_ms)).collect()
     }
 
-    /// One of them.
+    /// The folder with this id, as it was last found.
     pub fn folder(&self, id: FolderId) -> Option<Status> {
         let table = self.table.lock();
         table
@@ -340,7 +352,8 @@ impl InPlace {
     pub fn unfollow(&self, path: &Path) -> Result<()> {
         self.change(|table| {
             let folders = table.folders.values().map(|row| &row.folder);
-            let followed = folders.filter(|one| one.path == path && one.following.is_some());
+            let followed =
+                folders.filter(|folder| folder.path == path && folder.following.is_some());
             let unfollowed = |folder: &Folder| {
                 Record::folder(Folder {
                     following: None,

@@ -1,8 +1,10 @@
-//! The list of folders and files on disk: a log of its changes, in postcard's format.
+//! Stores the list of folders and files in place on disk, as `in-place.log`. Each change of the table is one record in
+//! an [`AppendLog`], in postcard's format, and opening the library replays the records.
 //!
-//! A record is one of [`Written`], which versions 0.3 and 0.4 have written too. Since 0.5, more bytes follow: which
-//! folder a file is in, and what is known about a folder. Older versions ignore these bytes and read absolute paths,
-//! so a downgrade finds the files. Records without them are from an older version, and [`older`] converts them.
+//! A record begins with a [`RecordHead`], whose encoding versions 0.3 and 0.4 use too. Since 0.5, more bytes follow:
+//! which folder a file is in, and what is known about a folder. Older versions ignore these bytes and read the absolute
+//! paths, so a downgrade still finds the files. Records without these bytes are from an older version, and [`older`]
+//! converts them.
 
 mod older;
 
@@ -25,9 +27,10 @@ use crate::folder::files::AppendLog;
 use crate::folder::layout::Layout;
 use older::Older;
 
-/// The start of a record. Paths need not be Unicode.
+/// The start of a record. Postcard encodes a variant by its position, so the order must not change. Paths are bytes,
+/// because they need not be Unicode.
 #[derive(Serialize, Deserialize)]
-enum Written<'a> {
+enum RecordHead<'a> {
     /// A [`FolderRest`] follows.
     Folder(&'a [u8]),
     /// A [`FileRest`] follows.
@@ -80,7 +83,7 @@ struct FileRest {
 
 /// Encodes records that are about to be applied to this table.
 pub(super) fn encode(records: &[Record], table: &Table) -> Vec<Vec<u8>> {
-    // A file can be in a folder that an earlier one of the records makes or moves.
+    // A file can be in a folder that an earlier record of the same call creates or moves.
     let mut changed = HashMap::new();
     let mut encoded = Vec::with_capacity(records.len());
     for record in records {
@@ -96,16 +99,17 @@ pub(super) fn encode(records: &[Record], table: &Table) -> Vec<Vec<u8>> {
                     None => continue,
                 }
             }
-            Record::FolderRemoved(id) => to_bytes(&Written::FolderRemoved(*id)),
+            Record::FolderRemoved(id) => to_bytes(&RecordHead::FolderRemoved(*id)),
             Record::FileRemoved(id, folder, inside) => {
-                to_bytes(&Written::FileRemoved(id.0, *folder, bytes(inside)))
+                to_bytes(&RecordHead::FileRemoved(id.0, *folder, bytes(inside)))
             }
-            Record::Released(id, key) => to_bytes(&Written::Released(id.0, *key)),
-            Record::Known(id, key) => to_bytes(&Written::Duplicate(id.0, *key)),
-            Record::Moved(Move { id, from, to, .. }) => {
-                to_bytes(&(Written::Moved(id.0, bytes(from)), to.as_deref().map(bytes)))
-            }
-            Record::MoveRecorded(id) => to_bytes(&Written::MoveRecorded(id.0)),
+            Record::Released(id, key) => to_bytes(&RecordHead::Released(id.0, *key)),
+            Record::Known(id, key) => to_bytes(&RecordHead::Duplicate(id.0, *key)),
+            Record::Moved(Move { id, from, to, .. }) => to_bytes(&(
+                RecordHead::Moved(id.0, bytes(from)),
+                to.as_deref().map(bytes),
+            )),
+            Record::MoveRecorded(id) => to_bytes(&RecordHead::MoveRecorded(id.0)),
         });
     }
     encoded
@@ -129,12 +133,12 @@ fn encode_folder(folder: &Folder) -> Vec<u8> {
         has_unlisted_copies: folder.has_unlisted_copies,
         taken_from: folder.taken_from.map(|device| device.0),
     };
-    to_bytes(&(Written::Folder(bytes(&folder.path)), rest))
+    to_bytes(&(RecordHead::Folder(bytes(&folder.path)), rest))
 }
 
 fn encode_file(id: FileHash, entry: &Entry, folder: &Folder) -> Vec<u8> {
     let path = folder.path.join(&entry.inside);
-    let start = Written::File {
+    let start = RecordHead::File {
         id: id.0,
         path: bytes(&path),
         key: entry.key,
@@ -166,10 +170,11 @@ fn to_bytes(value: &impl Serialize) -> Vec<u8> {
 struct Replay {
     table: Table,
     older: Older,
-    /// When the log was last written. A folder without a record of its own was there at that time.
+    /// When the log was last written. A folder that has no record of its own counts as seen at that time.
     written_ms: i64,
     records: usize,
-    /// False if a later version has written some records.
+    /// False if a record could not be decoded, because a later version has written it. The log must not be rewritten
+    /// then, or that record would be lost.
     is_understood: bool,
 }
 
@@ -195,14 +200,15 @@ impl Replay {
         self.is_understood &= self.decode(record).is_some();
     }
 
+    /// Applies one record to the table. `None` if it cannot be decoded.
     fn decode(&mut self, record: &[u8]) -> Option<()> {
         let (start, rest) = postcard::take_from_bytes(record).ok()?;
         if self.older.takes(&start, rest, &mut self.table) {
             return Some(());
         }
         let record = match start {
-            Written::Folder(path) => Record::folder(decode_folder(path, rest)?),
-            Written::File {
+            RecordHead::Folder(path) => Record::folder(decode_folder(path, rest)?),
+            RecordHead::File {
                 id,
                 path,
                 key,
@@ -218,7 +224,7 @@ impl Replay {
                 let path = read_path(path)?;
                 let top = path.ancestors().nth(depth)?;
                 let inside = path.strip_prefix(top).ok()?.to_owned();
-                // Damage has taken the folder's own record.
+                // The folder's own record was lost to damage, so reconstruct the folder from the file's path.
                 if !self.table.folders.contains_key(&folder) {
                     let root = disk.and_then(read_path).unwrap_or_default();
                     let made = older::folder(top, root, self.written_ms);
@@ -235,10 +241,10 @@ impl Replay {
                 };
                 Record::File(FileHash(id), entry)
             }
-            Written::Forgotten(_) => return None,
-            Written::Released(id, key) => Record::Released(FileHash(id), key),
-            Written::Duplicate(id, key) => Record::Known(FileHash(id), key),
-            Written::Moved(id, from) => {
+            RecordHead::Forgotten(_) => return None,
+            RecordHead::Released(id, key) => Record::Released(FileHash(id), key),
+            RecordHead::Duplicate(id, key) => Record::Known(FileHash(id), key),
+            RecordHead::Moved(id, from) => {
                 let to: Option<&[u8]> = postcard::from_bytes(rest).ok()?;
                 Record::Moved(Move::new(
                     FileHash(id),
@@ -246,9 +252,9 @@ impl Replay {
                     to.and_then(read_path),
                 ))
             }
-            Written::MoveRecorded(id) => Record::MoveRecorded(FileHash(id)),
-            Written::FolderRemoved(id) => Record::FolderRemoved(id),
-            Written::FileRemoved(id, folder, inside) => {
+            RecordHead::MoveRecorded(id) => Record::MoveRecorded(FileHash(id)),
+            RecordHead::FolderRemoved(id) => Record::FolderRemoved(id),
+            RecordHead::FileRemoved(id, folder, inside) => {
                 Record::FileRemoved(FileHash(id), folder, read_path(inside)?)
             }
         };
@@ -303,7 +309,7 @@ pub(super) fn open(layout: &Layout) -> Result<(AppendLog, Table)> {
     Ok((log, table))
 }
 
-/// The records that make this table.
+/// The records that rebuild this table, for rewriting the log.
 fn all_records(table: &Table) -> Vec<Record> {
     let folders = table.folders.values();
     let mut records = Vec::from_iter(folders.map(|row| Record::folder(row.folder.clone())));
@@ -312,7 +318,8 @@ fn all_records(table: &Table) -> Vec<Record> {
             records.push(Record::Known(*id, *key));
         }
     }
-    // Of several versions at one path, the latest comes last.
+    // If several versions are listed at one path, the version that `by_path` names must come last, so that a replay
+    // arrives at the same `by_path`.
     let mut files = Vec::from_iter(table.files.keys().flat_map(|id| table.files_of(id)));
     files.sort_by_key(|file| table.by_path.get(&file.key()) == Some(&file.id));
     records.extend(
@@ -324,8 +331,9 @@ fn all_records(table: &Table) -> Vec<Record> {
     records
 }
 
-/// A path for each original in place, without those whose disk is not connected or that are only in a cloud. It needs
-/// no lock and writes nothing.
+/// One path for each original in place, for `kinfolio verify` and for moving a library. Files on disks that are not
+/// connected, and files that are only in a cloud, are left out. This reads the log without the library's lock, and
+/// writes nothing.
 ///
 /// # Errors
 /// The list cannot be read.
@@ -334,7 +342,7 @@ pub fn connected_paths(layout: &Layout) -> Result<HashMap<FileHash, PathBuf>> {
     AppendLog::read(&layout.in_place(), |record| replay.take(record))?;
     let (table, _) = replay.finish();
     let is_connected = |folder: &Folder| {
-        let nearest = folder.path.ancestors().find(|one| one.is_dir());
+        let nearest = folder.path.ancestors().find(|ancestor| ancestor.is_dir());
         let disk = nearest.and_then(|nearest| platform::disk_of(nearest).ok());
         disk.is_some_and(|disk| folder.is_on(&disk))
     };
@@ -357,7 +365,8 @@ pub fn connected_paths(layout: &Layout) -> Result<HashMap<FileHash, PathBuf>> {
                 .is_ok_and(|found| found.len() == file.state().size)
         };
         let (away, near): (Vec<_>, Vec<_>) = files.iter().partition(is_away);
-        // A file that is gone is a fault only if the original has no other one that may be intact.
+        // Prefer a file of the right length. A file that is gone is returned, and so reported as a fault, only if the
+        // original has no file elsewhere that may be intact.
         let gone = near.first().filter(|_| away.is_empty());
         let file = near.iter().copied().find(has_size).or(gone.copied());
         paths.extend(file.map(|file| (*id, file.path.clone())));

@@ -1,5 +1,9 @@
-//! Looks in the likely places for files that have moved together. Their paths and lengths say where they are, and the
-//! hashes of a few of them confirm that.
+//! Finds the new location of files that have moved together, such as a renamed folder. It looks in the *likely places*:
+//! next to the old folder, in the home folder, and on the connected disks.
+//!
+//! Hashing a whole disk would take hours. So a candidate is judged by the relative paths and the lengths of the files,
+//! and only a few hashes confirm the best [`Match`]. [`InPlace::likeness`] then says whether the match is the same
+//! folder or only contains the files. This module changes nothing: `moving` and `answers` act on its results.
 
 use std::collections::{HashSet, VecDeque};
 use std::ffi::{OsStr, OsString};
@@ -19,17 +23,19 @@ use super::folder::{Folder, Location};
 use super::probe::has_stand_in;
 use super::table::ListedFile;
 
-/// How many levels below a likely place are searched, and how many folders there.
+/// How many levels below a likely place are searched.
 const DEPTH: usize = 4;
+/// The most folders that are visited below each likely place.
 const FOLDERS_MAX: usize = 5_000;
 
-/// The files that are looked for in each candidate, and how many of those are hashed in the best one.
+/// How many of the files are looked for in each candidate folder.
 const SAMPLE: usize = 32;
+/// How many files are hashed to confirm the best candidate.
 const HASHED: usize = 8;
 
 /// Folders in which people keep all kinds of files. Photos that were moved there do not make them folders of photos.
 /// Linux translates their names.
-const FOR_ANYTHING: [&str; 8] = [
+const GENERAL_FOLDERS: [&str; 8] = [
     "Desktop",
     "Documents",
     "Dokumente",
@@ -41,7 +47,7 @@ const FOR_ANYTHING: [&str; 8] = [
 ];
 
 /// Folders of programs, which are large and have no photos of a family.
-const OF_PROGRAMS: [&str; 6] = [
+const PROGRAM_FOLDERS: [&str; 6] = [
     "AppData",
     "Program Files",
     "Program Files (x86)",
@@ -50,9 +56,9 @@ const OF_PROGRAMS: [&str; 6] = [
     "node_modules",
 ];
 
-/// A folder below which a search looks.
+/// The folder at which a search starts, and how many levels below it the search goes.
 #[derive(Clone, Debug)]
-pub(super) struct Top {
+pub(super) struct SearchRoot {
     pub(super) path: PathBuf,
     pub(super) disk: Disk,
     pub(super) depth: usize,
@@ -64,26 +70,27 @@ pub(super) struct Match {
     pub(super) path: PathBuf,
     pub(super) real: PathBuf,
     pub(super) disk: Disk,
-    /// The start of the files' old paths that this folder stands for. It is empty if it stands for their whole folder.
+    /// The prefix of the files' old relative paths that this folder stands for. It is `2019` if only the subfolder
+    /// `2019` has moved here, and empty if this folder stands for the files' whole folder.
     pub(super) skipped: PathBuf,
     /// For each file that is looked for: the state of the file at its path there, if there is one.
     pub(super) files: Vec<Option<FileState>>,
-    /// How many of those have the right length.
+    /// How many of the files are there with the right length.
     pub(super) found: usize,
 }
 
-/// What a match is to the folder whose files it has.
+/// Whether a [`Match`] is the same folder as the folder whose files it has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Likeness {
-    /// It has no other photos.
+    /// The match has no other photos.
     Same,
-    /// It has some others, which may be new ones or somebody else's.
+    /// The match has other photos too, but no more than known ones. They may be new photos, or somebody else's.
     WithMorePhotos,
-    /// It is another folder, into which the files were put.
+    /// The match is another folder, into which the files were put.
     Other,
 }
 
-impl Top {
+impl SearchRoot {
     pub(super) fn new(path: PathBuf, disk: Disk) -> Self {
         let depth = DEPTH;
         Self { path, disk, depth }
@@ -97,6 +104,7 @@ impl Match {
         inside.strip_prefix(&self.skipped).unwrap_or(inside)
     }
 
+    /// Whether at least half of the files were found, and at least one.
     pub(super) fn has_half(&self) -> bool {
         self.found > 0 && 2 * self.found >= self.files.len()
     }
@@ -108,27 +116,27 @@ impl Match {
 
 impl InPlace {
     /// The places to which people and systems move a folder: next to it, into the home folder, and onto another disk.
-    pub(super) fn likely_places(&self, folder: &Folder, connected: &[Disk]) -> Vec<Top> {
+    pub(super) fn likely_places(&self, folder: &Folder, connected: &[Disk]) -> Vec<SearchRoot> {
         let mut tops = Vec::new();
         if let Some(above) = self.above(folder) {
-            tops.push(Top::new(above, folder.disk.clone()));
+            tops.push(SearchRoot::new(above, folder.disk.clone()));
         }
-        tops.extend(home_folder().map(|home| Top::new(home, Disk::default())));
+        tops.extend(home_folder().map(|home| SearchRoot::new(home, Disk::default())));
         tops.extend(self.on_disks(folder, connected));
         tops
     }
 
-    /// The places for a folder on these disks: its old path there, and then all that is near their roots.
-    pub(super) fn on_disks(&self, folder: &Folder, disks: &[Disk]) -> Vec<Top> {
+    /// Where to look for a folder on these disks: first at its old path below each root, and then near the roots.
+    pub(super) fn on_disks(&self, folder: &Folder, disks: &[Disk]) -> Vec<SearchRoot> {
         let inside = folder.on_disk().unwrap_or_default();
-        let same_path = disks.iter().map(|disk| Top {
+        let same_path = disks.iter().map(|disk| SearchRoot {
             depth: 0,
-            ..Top::new(disk.root.join(&inside).components().collect(), disk.clone())
+            ..SearchRoot::new(disk.root.join(&inside).components().collect(), disk.clone())
         });
-        let roots = disks.iter().map(|disk| Top {
+        let roots = disks.iter().map(|disk| SearchRoot {
             // Deeper folders of the system's disk belong to programs or to other people.
             depth: if self.is_system_disk(disk) { 1 } else { DEPTH },
-            ..Top::new(disk.root.clone(), disk.clone())
+            ..SearchRoot::new(disk.root.clone(), disk.clone())
         });
         same_path.chain(roots).collect()
     }
@@ -140,19 +148,20 @@ impl InPlace {
         let nearest = move || {
             let mut above = path.ancestors().skip(1).take(depth);
             above
-                .find(|one| one.is_absolute() && one.is_dir())
+                .find(|ancestor| ancestor.is_absolute() && ancestor.is_dir())
                 .map(Path::to_owned)
         };
         self.shares.ask(&folder.disk, nearest)?
     }
 
-    /// The folder below `tops` that has most of these files, if a sample of them is intact there. Of two with as many,
-    /// one with the name of `folder` is better, and then the first.
+    /// The folder below `tops` that has the most of these files, provided that a sample of them is intact there. Among
+    /// equals, a folder with the files' whole relative paths wins, then a folder with the name of `folder`, and then
+    /// the first that was visited.
     pub(super) fn best_match(
         &self,
         folder: &Folder,
         files: &[ListedFile],
-        tops: &[Top],
+        tops: &[SearchRoot],
         is_allowed: &dyn Fn(&Path) -> bool,
     ) -> Option<Match> {
         let common = common_folder(files);
@@ -166,6 +175,7 @@ impl InPlace {
             let inside = file.inside().strip_prefix(skipped).ok()?;
             Some(inside.iter().next()?.to_owned())
         };
+        // Either the whole folder has moved, or only the subfolder that contains all these files.
         let mut skips = vec![PathBuf::new(), common];
         skips.dedup();
         let skips = Vec::from_iter(skips.into_iter().map(|skipped| {
@@ -181,15 +191,16 @@ impl InPlace {
                 let Some(found) = self.match_at(path, disk, skipped, &sample) else {
                     continue;
                 };
-                // These are second copies that Kinfolio knows, so nothing has moved there.
+                // If the files there are listed as second copies in another folder, nothing has moved there.
                 let is_listed = |file: &ListedFile| {
                     let there = found.path.join(found.inside(file));
-                    // A disk that is away may have had this letter.
+                    // A listed folder whose disk is away does not count, because that disk may only have had the same
+                    // letter.
                     let is_other =
                         |id| id != folder.id && self.table.lock().location(id) != Location::NoDisk;
                     self.files_of(&file.id)
                         .iter()
-                        .any(|one| one.path == there && is_other(one.folder()))
+                        .any(|listed| listed.path == there && is_other(listed.folder()))
                 };
                 let rank = (
                     found.found,
@@ -203,6 +214,7 @@ impl InPlace {
                     best = Some((rank, found));
                 }
             }
+            // Stop at a perfect match.
             best.as_ref()
                 .is_none_or(|(rank, _)| *rank != (sample.len(), true, true))
         });
@@ -211,7 +223,8 @@ impl InPlace {
         self.is_sample_intact(&whole, files).then_some(whole)
     }
 
-    /// What a folder has of these files. `None` if it is no folder, or does not answer.
+    /// Compares the folder at `path` with these files, by their relative paths and lengths. `None` if the path is no
+    /// folder, or does not answer.
     pub(super) fn match_at(
         &self,
         path: &Path,
@@ -240,12 +253,14 @@ impl InPlace {
         self.shares.ask(disk, look)?
     }
 
-    /// Hashes a few small ones of the files that a folder seems to have. Those that are only in a cloud are left out.
+    /// Hashes a few small files among those that a match seems to have, and returns whether most of them are intact.
+    /// Files that cannot be read, such as those only in a cloud, are left out. If no file can be read, the answer is
+    /// yes.
     pub(super) fn is_sample_intact(&self, found: &Match, files: &[ListedFile]) -> bool {
-        let there = files.iter().zip(&found.files);
-        let there =
-            there.filter(|(file, now)| now.is_some_and(|now| now.size == file.state().size));
-        let mut sample = Vec::from_iter(there.map(|(file, _)| file).take(SAMPLE));
+        let present = files.iter().zip(&found.files);
+        let present =
+            present.filter(|(file, now)| now.is_some_and(|now| now.size == file.state().size));
+        let mut sample = Vec::from_iter(present.map(|(file, _)| file).take(SAMPLE));
         sample.sort_by_key(|file| file.state().size);
         let is_intact = |file: &ListedFile| {
             let (id, _) = self.hash(&found.disk, &found.path.join(found.inside(file)))?;
@@ -256,7 +271,7 @@ impl InPlace {
         2 * intact > results.len() || results.is_empty()
     }
 
-    /// Whether a match is the folder itself.
+    /// Decides whether a match is `folder` itself at a new location, or another folder that contains its files.
     ///
     /// Following a folder imports all photos in it. If a family moves its holiday photos into `Documents`, the scanned
     /// passports beside them must stay out of the library.
@@ -266,6 +281,7 @@ impl InPlace {
         files: &[ListedFile],
         found: &Match,
     ) -> Likeness {
+        // A subfolder has moved on its own, or the files have moved up into a parent folder.
         if found.skipped != Path::new("")
             || folder.real != found.real && folder.real.starts_with(&found.real)
         {
@@ -274,21 +290,23 @@ impl InPlace {
         let is_root = found.real == found.disk.root;
         let was_root = folder.real == folder.disk.root;
         let name = found.real.file_name().unwrap_or_default();
-        let is_for_anything = FOR_ANYTHING
+        let is_for_anything = GENERAL_FOLDERS
             .iter()
-            .any(|one| name.eq_ignore_ascii_case(one))
+            .any(|general| name.eq_ignore_ascii_case(general))
             || is_root && !was_root
             || home_folder().is_some_and(|home| home == found.path);
         if is_for_anything && !found.has_name_of(folder) {
             return Likeness::Other;
         }
-        let there = files
+        let present = files
             .iter()
             .zip(&found.files)
             .filter(|(_, state)| state.is_some());
-        let known = HashSet::<_>::from_iter(there.map(|(file, _)| found.path.join(file.inside())));
-        let most = known.len();
-        // The files of a followed folder inside it have moved with it.
+        let known =
+            HashSet::<_>::from_iter(present.map(|(file, _)| found.path.join(file.inside())));
+        let unknown_max = known.len();
+        // Files that are listed in other folders are not unknown. For example, a followed folder inside this folder has
+        // moved with it.
         let table = self.table.lock();
         let others = table
             .folders
@@ -313,31 +331,33 @@ impl InPlace {
                 .flatten()
                 .filter(|entry| has_media_name(entry.path()));
             let unknown = photos.filter(|entry| !known.contains(entry.path()) && !is_listed(entry));
-            unknown.take(most + 1).count()
+            unknown.take(unknown_max + 1).count()
         };
         match self.shares.ask(&found.disk, count) {
             Some(0) => Likeness::Same,
-            Some(unknown) if unknown <= most => Likeness::WithMorePhotos,
+            Some(unknown) if unknown <= unknown_max => Likeness::WithMorePhotos,
             _ => Likeness::Other,
         }
     }
 
-    /// Calls `visit` with each folder below `tops` and the names in it, the nearest first, until it returns false.
+    /// Calls `visit` with each folder below `tops` and the names in it, breadth first, until `visit` returns false. The
+    /// search enters neither other disks nor the library's folder.
     fn visit_folders(
         &self,
-        tops: &[Top],
+        tops: &[SearchRoot],
         visit: &mut dyn FnMut(&Path, &Disk, &[OsString]) -> bool,
     ) {
-        let mut closed = HashSet::<PathBuf>::from_iter(platform::mount_points());
-        closed.insert(self.library.clone());
+        let mut excluded = HashSet::<PathBuf>::from_iter(platform::mount_points());
+        excluded.insert(self.library.clone());
         for top in tops {
             let mut waiting = VecDeque::from([(top.path.clone(), 0)]);
             for _ in 0..FOLDERS_MAX {
                 let Some((path, depth)) = waiting.pop_front() else {
                     break;
                 };
-                let own = path.clone();
-                let Some((names, folders)) = self.shares.ask(&top.disk, move || list(&own)) else {
+                let owned_path = path.clone();
+                let Some((names, folders)) = self.shares.ask(&top.disk, move || list(&owned_path))
+                else {
                     break;
                 };
                 if self.stop.is_cancelled() || !visit(&path, &top.disk, &names) {
@@ -345,14 +365,15 @@ impl InPlace {
                 }
                 let open = folders
                     .into_iter()
-                    .filter(|one| depth < top.depth && !closed.contains(one));
+                    .filter(|folder| depth < top.depth && !excluded.contains(folder));
                 waiting.extend(open.map(|folder| (folder, depth + 1)));
             }
         }
     }
 }
 
-/// The names in a folder, and the folders in it that a search enters. A placeholder also has the name of its file.
+/// The names in a folder, and the subfolders that a search enters. For a sync client's placeholder, the name of the
+/// file that it stands for is included.
 fn list(folder: &Path) -> (Vec<OsString>, Vec<PathBuf>) {
     let mut names = Vec::new();
     let mut folders = Vec::new();
@@ -377,7 +398,9 @@ fn list(folder: &Path) -> (Vec<OsString>, Vec<PathBuf>) {
 pub(super) fn is_searched(path: &Path, is_folder: bool) -> bool {
     let name = path.file_name().unwrap_or_default();
     !name.as_encoded_bytes().starts_with(b".")
-        && !OF_PROGRAMS.iter().any(|one| name.eq_ignore_ascii_case(one))
+        && !PROGRAM_FOLDERS
+            .iter()
+            .any(|program| name.eq_ignore_ascii_case(program))
         && !is_passed_over(path, is_folder, Path::exists)
 }
 
@@ -388,7 +411,7 @@ pub fn common_folder(files: &[ListedFile]) -> PathBuf {
     for folder in folders {
         let mut above = common.ancestors();
         common = above
-            .find(|one| folder.starts_with(one))
+            .find(|ancestor| folder.starts_with(ancestor))
             .unwrap_or(Path::new(""));
     }
     common.to_owned()
@@ -412,7 +435,7 @@ pub(super) fn has_file(path: &Path, size: u64) -> bool {
     state_at(path, size).is_some_and(|state| state.size == size)
 }
 
-/// Whether a path is in the folder in which a camera saves.
+/// Whether a path is inside a `DCIM` folder, and so probably on a camera's card.
 pub fn is_on_card(path: &Path) -> bool {
     path.iter().any(|name| name.eq_ignore_ascii_case("DCIM"))
 }

@@ -1,4 +1,9 @@
-//! Finds out where each folder is now, by the id of its disk. Where ids are unknown or equal, the files decide.
+//! Finds out whether each folder's disk is connected, at which root, and whether the folder is on it. The result is the
+//! folder's [`Location`]. The app does this every few seconds.
+//!
+//! A path alone is not enough. A USB disk can be `E:` today and `F:` tomorrow, and a visitor's stick can be `E:` and
+//! have its own `Pictures`, whose photos must not be imported. So a disk is recognised by its id. If the system reports
+//! no id, or two clones have the same id, a sample of the folder's files decides.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -18,37 +23,38 @@ use super::table::{FolderRow, ListedFile, Mark, Record, Sighting};
 use crate::error::Result;
 use crate::unseen::is_overdue;
 
-/// The files of a folder that are looked at to tell whether it is there.
+/// How many of a folder's files are looked at to decide whether the folder is there.
 const SAMPLE: usize = 16;
 
-/// The entries among which those files are looked for on a disk without an id.
+/// The most directory entries that are searched for those files on a disk without an id.
 const DEEPER_ENTRIES_MAX: usize = 20_000;
 
-/// How old the time may become at which the list on disk says that a folder was seen.
+/// The stored time of a folder's last sighting is updated only once it is this old. Otherwise each look would write to
+/// the log.
 const SEEN_AGE_MS: u64 = 3_600_000;
 
-/// What is at a path at which a folder may be.
+/// What was found at one path at which a folder may be.
 struct Spot {
     path: PathBuf,
     /// The disk of the nearest folder that exists.
     disk: Disk,
     /// The path as a canonical one, also if its end does not exist.
     real: PathBuf,
-    /// What the folder's location is if this is its disk.
+    /// The folder's location, if this turns out to be its disk.
     location: Location,
-    /// Whether the folder above it exists, and is not the root of the disk.
+    /// Whether the path is missing but its parent folder exists, and that parent is not the root of the disk.
     has_parent: bool,
     is_empty: bool,
-    /// How many files of the sample it has.
+    /// How many files of the sample are there with the right length.
     found: usize,
-    /// Whether it has a file with the name of one of them, whatever its length.
+    /// Whether any file of the sample is there by name, whatever its length.
     has_names: bool,
 }
 
 impl Spot {
     /// `None` if no part of the path exists, as with a drive letter that is not in use.
     fn of(path: PathBuf, sample: &[ListedFile]) -> Option<Self> {
-        let nearest = path.ancestors().find(|one| one.is_dir())?;
+        let nearest = path.ancestors().find(|ancestor| ancestor.is_dir())?;
         let disk = platform::disk_of(nearest).ok()?;
         let real_nearest = nearest.canonicalize().ok()?;
         let mut real = real_nearest.clone();
@@ -56,6 +62,7 @@ impl Spot {
         let entries = fs::read_dir(&path).map(|mut entries| entries.next());
         let location = match entries.as_ref().map_err(std::io::Error::kind) {
             Ok(_) => Location::Here,
+            // A dangling link or a sync client's placeholder means that the folder is away, not deleted.
             Err(ErrorKind::NotFound | ErrorKind::NotADirectory) if has_stand_in(&path) => {
                 Location::NoDisk
             }
@@ -86,7 +93,7 @@ impl Spot {
 }
 
 impl InPlace {
-    /// Finds out where all folders are, and takes those off the list that nobody needs any more.
+    /// Locates all folders, and takes the folders off the list that have no files and that nobody needs any more.
     pub fn locate_all(&self) -> Result<()> {
         let ids = BTreeSet::from_iter(self.table.lock().folders.keys().copied());
         self.locate(&ids)?;
@@ -111,7 +118,7 @@ impl InPlace {
         })
     }
 
-    /// Finds out where one folder is.
+    /// Locates one folder.
     pub fn locate_now(&self, id: FolderId) -> Result<Location> {
         self.locate_one(id, &connected_disks())
     }
@@ -125,18 +132,20 @@ impl InPlace {
         Ok(())
     }
 
-    /// Whether the folder at a path is a followed one right now, and not another disk's folder with the same path.
+    /// Whether the folder that is at `path` right now is a followed folder, and not another disk's folder with the same
+    /// path.
     ///
-    /// Cheap disks can have the same serial number. So the new files on a disk that has none of the known ones are not
-    /// imported before a person has said what became of those.
+    /// Cheap disks can have the same serial number. So if a disk has none of the known files, its new files are not
+    /// imported before a person has said what became of the known files.
     pub fn is_followed_at(&self, path: &Path) -> Result<bool> {
-        let is_it = |row: &&FolderRow| row.folder.path == path && row.folder.following.is_some();
+        let is_followed =
+            |row: &&FolderRow| row.folder.path == path && row.folder.following.is_some();
         let ids = self
             .table
             .lock()
             .folders
             .values()
-            .filter(is_it)
+            .filter(is_followed)
             .map(|row| row.folder.id)
             .collect();
         self.locate(&ids)?;
@@ -144,12 +153,12 @@ impl InPlace {
         let mut sightings = table
             .folders
             .values()
-            .filter(is_it)
+            .filter(is_followed)
             .map(|row| &row.sighting);
         Ok(sightings.any(|seen| seen.location == Location::Here && !seen.looks_foreign))
     }
 
-    /// Finds out where these folders are.
+    /// Locates these folders. For a folder whose disk is away, it also looks for a copy on newly connected disks.
     pub(super) fn locate(&self, ids: &BTreeSet<FolderId>) -> Result<()> {
         if ids.is_empty() {
             return Ok(());
@@ -175,7 +184,7 @@ impl InPlace {
         roots.contains(&disk.root)
     }
 
-    /// Some files of a folder, without those that are not expected there.
+    /// Up to `SAMPLE` files that are expected in a folder.
     pub(super) fn sample(&self, id: FolderId) -> Vec<ListedFile> {
         let table = self.table.lock();
         let files = table.files_in(id);
@@ -183,6 +192,7 @@ impl InPlace {
         expected.take(SAMPLE).collect()
     }
 
+    /// Finds a folder's disk, updates the folder's path if the disk has another root now, and records the sighting.
     fn locate_one(&self, id: FolderId, connected: &[Disk]) -> Result<Location> {
         let _alone = self.locating.lock();
         let Some(folder) = self
@@ -196,7 +206,7 @@ impl InPlace {
         };
         let sample = self.sample(id);
         let (location, mut spots) = self.spots(&folder, &sample, connected);
-        // Of two clones, the one with more of the files counts, and otherwise the one at the old place.
+        // Of two clones, the disk with more of the files counts. The sort is stable, so among equals the old path wins.
         spots.sort_by_key(|spot| {
             (
                 spot.location != Location::Here,
@@ -205,7 +215,8 @@ impl InPlace {
         });
         let clone = spots.get(1).filter(|spot| spot.found > 0);
         let clone = clone.map(|spot| spot.path.clone());
-        // If the folder leaves one of two clones, it may have moved there, so the other one does not simply take over.
+        // The folder may have vanished from the clone in use because it was moved on that disk. The other clone must
+        // not silently take over then, so a person is asked.
         let has_left_clone = folder.clones != Clones::Unknown
             && spots.iter().skip(1).any(|spot| spot.path == folder.path);
         let has_clone =
@@ -221,7 +232,8 @@ impl InPlace {
             .is_some_and(|row| row.files() > 0);
         self.change_folder(id, |folder| {
             if let Some(spot) = &spot {
-                // Another disk may be taken for one without an id, until the files have shown that it is the right one.
+                // A folder without a disk id adopts the id of this disk only once its files have shown that this is the
+                // right disk.
                 let is_certain = folder.disk.id.is_some() || spot.has_names || sample.is_empty();
                 let id = spot.disk.id.clone().filter(|_| is_certain);
                 folder.disk = Disk {
@@ -237,6 +249,7 @@ impl InPlace {
             if has_left_clone || clone.is_some() && folder.clones == Clones::Unknown {
                 folder.clones = Clones::Seen;
             }
+            // A folder that was given up is used again if it comes back with its files.
             folder.is_given_up &= !(is_here && has_files);
         })?;
         let has_moved = spot.as_ref().is_some_and(|spot| spot.path != folder.path);
@@ -254,7 +267,8 @@ impl InPlace {
         Ok(location)
     }
 
-    /// The places at which the folder's disk is connected, the old one first. Without any, its location says why.
+    /// The paths at which the folder would be on each connected disk that may be its own, the old path first. The
+    /// returned location is the folder's if there is no such path.
     fn spots(
         &self,
         folder: &Folder,
@@ -269,7 +283,8 @@ impl InPlace {
         if !folder.path.is_absolute() {
             return (Location::NoFolder, Vec::new());
         }
-        // An older version has not noted whether the disk is a share.
+        // An older version has recorded neither the disk's id nor whether it is a network share, so assume that it may
+        // hang.
         let disk = Disk {
             may_hang: folder.disk.may_hang || folder.disk.id.is_none(),
             ..folder.disk.clone()
@@ -303,13 +318,14 @@ impl InPlace {
                 spots.push(spot);
             }
         }
+        // The system's disk cannot be unplugged, so the folder is gone rather than away.
         if self.is_system_disk(&folder.disk) {
             return (Location::NoFolder, spots);
         }
         (Location::NoDisk, spots)
     }
 
-    /// Whether the disk at a folder's old path is its own.
+    /// Whether the disk that is now at a folder's old path is the folder's own disk.
     fn is_own(&self, folder: &Folder, sample: &[ListedFile], spot: &Spot) -> bool {
         // The system's disk gets another id when it is replaced by a larger one.
         if self.is_system_disk(&folder.disk) && folder.disk.root == spot.disk.root {
@@ -318,7 +334,8 @@ impl InPlace {
         if let (Some(own), Some(other)) = (&folder.disk.id, &spot.disk.id) {
             return own == other;
         }
-        // Every card of a camera has files with the same names.
+        // Without ids, the files decide. On a camera's card the names alone prove nothing, because every card has the
+        // same names.
         let has_files = spot.found > 0 || spot.has_names && !is_on_card(&folder.real);
         let is_at_old_root = folder.disk.root == spot.disk.root;
         match spot.location {
@@ -355,7 +372,7 @@ impl InPlace {
         self.shares.ask(&spot.disk, look) == Some(true)
     }
 
-    /// Notes the result of a look, and wakes those who care about a difference.
+    /// Records the result of locating a folder, and wakes the workers if anything has changed.
     fn note_sighting(&self, id: FolderId, now: Sighting, has_moved: bool) {
         let Sighting {
             location,

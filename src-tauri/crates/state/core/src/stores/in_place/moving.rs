@@ -1,13 +1,17 @@
-//! Follows files that were found together in another folder.
+//! Updates the list when files were found together in another folder. What that means depends on the old folder:
 //!
-//! | the old folder | the new one is | result |
+//! | the old folder | the new folder is | result |
 //! |---|---|---|
 //! | is gone | the same folder | The folder has moved. |
 //! | is still there | the same folder | Both are listed and followed, because new photos can come in either. |
 //! | is away | the same folder | It is a copy. Both are listed, each with all the files. |
 //! | is gone or still there | another folder | The files have moved, and that folder is not followed. |
 //!
-//! No file is read for this. One whose times have changed is hashed when it is needed, or in the background.
+//! The difference matters because following a folder imports all its photos. A renamed `Pictures` must stay followed,
+//! but `Documents` must not be followed just because some holiday photos were moved there.
+//!
+//! The moved files are not read for this. A file whose times have changed is hashed when it is needed, or in the
+//! background.
 
 use std::collections::BTreeSet;
 use std::ffi::OsString;
@@ -20,20 +24,21 @@ use kinfolio_environment::now_ms;
 use kinfolio_stores::FileState;
 use tokio::time::Instant;
 
-use super::adding::Homes;
+use super::adding::FileRecorder;
 use super::folder::{Folder, Location};
-use super::likely::{Likeness, Match, Top, common_folder, is_on_card};
+use super::likely::{Likeness, Match, SearchRoot, common_folder, is_on_card};
 use super::table::{Entry, ListedFile, Mark, Move, Record};
 use super::{InPlace, key_of_real};
 use crate::error::Result;
 
 impl InPlace {
-    /// Looks in these places for files that are gone from a folder, and follows them if they are together.
+    /// Looks in `places` for the files that are `lacking` in a folder. If at least half of them are together somewhere,
+    /// the list is updated. A smaller match only becomes a suggestion for the person.
     pub(super) fn follow_files(
         &self,
         folder: &Folder,
         lacking: &[ListedFile],
-        places: &[Top],
+        places: &[SearchRoot],
     ) -> Result<()> {
         // The camera's card may still have the photos that were copied from it.
         let is_allowed = |path: &Path| {
@@ -52,7 +57,8 @@ impl InPlace {
         let is_large_part = 2 * found.found >= files || found.has_name_of(folder);
         let is_same = || match self.likeness(folder, lacking, &found) {
             Likeness::Same => true,
-            // Windows has moved Pictures into OneDrive, and new photos have come before Kinfolio was started.
+            // For example, Windows has moved Pictures into OneDrive, and new photos have arrived before Kinfolio was
+            // started. With another name or on a foreign disk, the other photos may be private.
             Likeness::WithMorePhotos => {
                 let is_at_home = folder.is_on(&found.disk) || self.is_system_disk(&found.disk);
                 folder.following.is_none() || is_at_home && found.has_name_of(folder)
@@ -66,8 +72,10 @@ impl InPlace {
         }
     }
 
-    /// Looks on the disks that were connected since a folder went away for one that has taken the place of its disk.
+    /// Looks for a copy of a folder whose disk is away, as after the family has replaced that disk by a larger one.
+    /// Each connected disk is searched only once. A doubtful copy of a followed folder becomes a question.
     pub(super) fn look_for_copy(&self, id: FolderId, connected: &[Disk]) -> Result<()> {
+        // Another search or an answer is running. The next look tries again.
         let Some(_alone) = self.searching.try_lock() else {
             return Ok(());
         };
@@ -82,7 +90,7 @@ impl InPlace {
             row.sighting
                 .copy
                 .take_if(|(_, disk)| !connected.contains(disk));
-            let new = disks.into_iter().filter(|one| !searched.contains(one));
+            let new = disks.into_iter().filter(|disk| !searched.contains(disk));
             (
                 row.folder.clone(),
                 Vec::from_iter(new.map(|(disk, _)| disk)),
@@ -95,9 +103,9 @@ impl InPlace {
         let mut tops = self.on_disks(&folder, &new);
         tops.insert(
             0,
-            Top {
+            SearchRoot {
                 depth: 0,
-                ..Top::new(folder.path.clone(), folder.disk.clone())
+                ..SearchRoot::new(folder.path.clone(), folder.disk.clone())
             },
         );
         // A system without ids cannot say whether the folder was renamed on the disk that is there.
@@ -130,9 +138,9 @@ impl InPlace {
             }
             return Ok(());
         }
-        // Two disks without ids may be one disk under a new letter. If either has an id, they are two, and the old one
-        // stays listed. Otherwise its copy would be taken for the folder when that is renamed on the new disk.
-        // A version before 0.5 has noted no ids, so its folders may be on any disk.
+        // Two disks without ids may be one disk under a new letter, so the folder moves. If either has an id, they are
+        // two disks, and the old folder stays listed. Otherwise the old disk's copy would be taken for the folder if
+        // that is renamed on the new disk. A version before 0.5 has recorded no ids, so its folders may be on any disk.
         let is_from_older_version = folder.has_unlisted_copies;
         let may_be_same_disk =
             folder.disk.id.is_none() && (found.disk.id.is_none() || is_from_older_version);
@@ -150,17 +158,25 @@ impl InPlace {
         files
     }
 
-    /// Takes a match for the folder itself. `files` are those that were looked for.
+    /// Records that the match `found` is `folder` itself at a new location. `files` are the files that were looked for,
+    /// in the order of `found.files`.
     pub(super) fn move_folder(
         &self,
         folder: &Folder,
         files: &[ListedFile],
         found: &Match,
     ) -> Result<()> {
+        debug_assert_eq!(
+            files.len(),
+            found.files.len(),
+            "the match was made for these files"
+        );
         let is_still_there = self.table.lock().location(folder.id) == Location::Here;
         let mut new = self.successor(folder, found);
         new.destinations.extend(&folder.destinations);
         let is_listed = self.folder(new.id).is_some();
+        // If the folder has simply moved, its entry gets the new path. Otherwise the old entry stays, and the files go
+        // to a second folder.
         let keeps_id = !is_still_there && !is_listed && found.skipped == Path::new("");
         let mut records = Vec::new();
         if keeps_id {
@@ -183,7 +199,8 @@ impl InPlace {
         let left_behind = found.files.iter().filter(|state| state.is_none()).count();
         for (file, state) in files.iter().zip(&found.files) {
             let Some(state) = state else {
-                // They may be at a third place, so nobody is offered to trash them. One alone was rather deleted.
+                // Several files that did not come along may be at a third location, so they become a question and
+                // nobody is offered to trash them. A single file was more likely deleted.
                 if left_behind > 1 && file.mark() == Mark::Listed {
                     let key = if keeps_id {
                         key_of_real(&new.real.join(file.inside()))
@@ -208,6 +225,7 @@ impl InPlace {
             if !keeps_id {
                 records.push(file.removed());
             }
+            // The ledger needs to know only if the folder under which the photo is listed changes.
             if new.name != folder.name || found.skipped != Path::new("") {
                 let to = new.path.join(found.inside(file));
                 records.push(Record::Moved(Move::new(
@@ -222,8 +240,10 @@ impl InPlace {
         self.note_found(new.id)
     }
 
-    /// A followed folder without files at the place that a folder leaves. It may come back from the system's trash, or
-    /// a camera's program may make it again. Without an id, any stick at that letter would be taken for its disk.
+    /// An empty followed folder for the path that a followed folder leaves. The folder may come back there from the
+    /// system's trash, or a camera's program may create it again, and its new photos must be added then.
+    ///
+    /// `None` if the disk has no id and is not the system's, because any stick at that letter would be taken for it.
     fn former_place(&self, old: &Folder, new: &Folder) -> Option<Folder> {
         let is_known = old.disk.id.is_some() || self.is_system_disk(&old.disk);
         let is_other = old.real != new.real || old.disk.id != new.disk.id;
@@ -238,13 +258,19 @@ impl InPlace {
         })
     }
 
-    /// Lists a copy of a folder that is away as a folder of its own.
+    /// Lists the match `found` as a copy of `folder`, whose disk is away. Both stay listed, and nobody is asked for the
+    /// old disk.
     pub(super) fn add_copy(
         &self,
         folder: &Folder,
         files: &[ListedFile],
         found: &Match,
     ) -> Result<()> {
+        debug_assert_eq!(
+            files.len(),
+            found.files.len(),
+            "the match was made for these files"
+        );
         let new = Folder {
             name: folder.name.clone(),
             ..self.successor(folder, found)
@@ -267,23 +293,28 @@ impl InPlace {
         self.note_found(new.id)
     }
 
-    /// Notes that files are in a folder which is not theirs.
+    /// Records that files have moved into a folder that is not their own folder at a new location.
     fn move_files(&self, files: &[ListedFile], found: &Match) -> Result<()> {
-        let there = files.iter().zip(&found.files).filter_map(|(file, state)| {
+        debug_assert_eq!(
+            files.len(),
+            found.files.len(),
+            "the match was made for these files"
+        );
+        let present = files.iter().zip(&found.files).filter_map(|(file, state)| {
             let state = state.filter(|state| state.size == file.state().size)?;
             Some((file.clone(), state))
         });
-        let (files, states): (Vec<_>, Vec<_>) = there.unzip();
+        let (files, states): (Vec<_>, Vec<_>) = present.unzip();
         let common = common_folder(&files);
         let first = common
             .strip_prefix(&found.skipped)
             .ok()
             .and_then(|rest| rest.iter().next());
         let top = first.map_or(found.path.clone(), |first| found.path.join(first));
-        let mut homes = Homes::new(self);
+        let mut recorder = FileRecorder::new(self);
         for (file, state) in files.iter().zip(states) {
             let is_trusted = file.entry.is_trusted && state == file.state();
-            homes.move_file(
+            recorder.move_file(
                 file,
                 &found.path.join(found.inside(file)),
                 file.state(),
@@ -291,14 +322,16 @@ impl InPlace {
                 &top,
             );
         }
-        homes.write()
+        recorder.write()
     }
 
-    /// The folder at a match, with what it takes over from the old one. It may be listed already.
+    /// The folder at a match, with the properties that it inherits from the `old` folder. It keeps its id if it is
+    /// listed already.
     fn successor(&self, old: &Folder, found: &Match) -> Folder {
         let listed = self.folders().into_iter().map(|status| status.folder);
-        let mut listed = listed
-            .filter(|one| one.id != old.id && one.real == found.real && one.is_on(&found.disk));
+        let mut listed = listed.filter(|folder| {
+            folder.id != old.id && folder.real == found.real && folder.is_on(&found.disk)
+        });
         let mut new = listed
             .next()
             .unwrap_or_else(|| Folder::at(&found.path, found.real.clone(), found.disk.clone()));
@@ -317,7 +350,7 @@ impl InPlace {
         }
     }
 
-    /// Looks at a folder that has just got its place, and tells those who wait for its files.
+    /// Locates a folder that has just got a new path, and wakes the workers that wait for its files.
     pub(super) fn note_found(&self, id: FolderId) -> Result<()> {
         if let Some(row) = self.table.lock().folders.get_mut(&id) {
             row.sighting.moved_at = Some(Instant::now());
@@ -329,7 +362,8 @@ impl InPlace {
     }
 }
 
-/// The names in the root of a disk, if nothing else tells it from other disks.
+/// The names in the root of a disk without an id, which are all that distinguishes it from another disk at the same
+/// letter. The set is empty for other disks.
 fn names_if_without_id(disk: &Disk) -> BTreeSet<OsString> {
     if disk.id.is_some() || disk.may_hang {
         return BTreeSet::new();
@@ -338,7 +372,7 @@ fn names_if_without_id(disk: &Disk) -> BTreeSet<OsString> {
     entries.map(|entry| entry.file_name()).collect()
 }
 
-/// A file at a path in another folder. It is trusted only if the system says the same about it as before.
+/// The entry of a file that has moved into `folder`. It stays trusted only if its length and times are unchanged.
 fn entry_in(folder: &Folder, inside: &Path, file: &ListedFile, now: FileState) -> Entry {
     Entry {
         folder: folder.id,
@@ -350,7 +384,8 @@ fn entry_in(folder: &Folder, inside: &Path, file: &ListedFile, now: FileState) -
     }
 }
 
-/// Where a file was. For a folder of a lost PC that is only known from the folder's name on.
+/// The path that a file had before a move. For a folder of a lost PC, the path is relative and begins with the folder's
+/// name.
 pub(super) fn old_path(folder: &Folder, file: &ListedFile) -> std::path::PathBuf {
     if folder.path.is_absolute() {
         return file.path.clone();

@@ -1,4 +1,8 @@
-//! Looks at one path, without reading the file there.
+//! Checks whether a file in place is unchanged, changed, unavailable or gone, by its length and times alone. The file
+//! is never read, so this is cheap, and makes no sync client download anything.
+//!
+//! *Unavailable* and *gone* must not be confused. If OneDrive replaces a photo by a placeholder to save space, nobody
+//! has deleted the photo, and Kinfolio must not offer to trash it.
 
 use std::fs::{self, Metadata};
 use std::io::ErrorKind;
@@ -13,7 +17,7 @@ use super::table::Entry;
 /// What the system says about the path of a listed file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Probe {
-    /// The file is as it was hashed.
+    /// The file is trusted, and has the length and times that it had when it was hashed.
     Same,
     /// There is a file with this state, which has to be hashed.
     Other(FileState),
@@ -23,12 +27,14 @@ pub(super) enum Probe {
     Lacking,
 }
 
+/// Whether a listed file is trusted, and still has the length and times that it had when it was hashed.
 pub(super) fn has_state(entry: &Entry, found: &Metadata) -> bool {
     entry.is_trusted && FileState::of(found) == entry.state
 }
 
 /// Looks at a path. Without the `entry` that is listed there, the result is never [`Probe::Same`].
 pub(super) fn probe(path: &Path, entry: Option<&Entry>) -> Probe {
+    // The files of a lost PC have no path on this device yet.
     if !path.is_absolute() {
         return Probe::Lacking;
     }
@@ -52,7 +58,10 @@ pub(super) fn probe(path: &Path, entry: Option<&Entry>) -> Probe {
 /// Whether something stands for a file that does not exist: a link to a disk that is not connected, or the placeholder
 /// that a sync client has left for the file or for a folder around it.
 pub(super) fn has_stand_in(path: &Path) -> bool {
-    let gone = path.ancestors().take_while(|one| !one.exists()).last();
+    let gone = path
+        .ancestors()
+        .take_while(|ancestor| !ancestor.exists())
+        .last();
     let exists = |path: PathBuf| path.symlink_metadata().is_ok();
     gone.is_some_and(|gone| gone.is_symlink() || placeholders_of(gone).any(exists))
 }

@@ -1,5 +1,12 @@
-//! Finds files that were moved or renamed: first in the imported folders, then together in the likely places, and then
-//! at any depth next to their folders.
+//! Searches for files in place that are no longer at their paths, so that a moved or renamed file is not taken for a
+//! deleted one.
+//!
+//! Each step of the search gets only the files that are still missing:
+//!
+//! 1. Folders that are gone are looked for as a whole, in the likely places.
+//! 2. Single files are looked for inside the listed folders.
+//! 3. Groups of files from folders that are still there are looked for in the likely places.
+//! 4. Groups, and then single files, are looked for at any depth next to their folders.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::ffi::OsString;
@@ -15,10 +22,10 @@ use kinfolio_stores::{Cancel, FileState};
 use walkdir::{DirEntry, WalkDir};
 
 use super::InPlace;
-use super::adding::Homes;
+use super::adding::FileRecorder;
 use super::files::{Instead, Survey};
 use super::folder::{Folder, Location};
-use super::likely::{Top, is_searched};
+use super::likely::{SearchRoot, is_searched};
 use super::table::{ListedFile, Mark};
 use crate::error::Result;
 
@@ -36,8 +43,8 @@ const WAIT_MAX: Duration = Duration::from_secs(10);
 enum Area {
     /// In the listed folders.
     Inside,
-    /// In the folders above them. Nobody has offered the files there, so one is read only if it also has the time of
-    /// the missing one, which a move keeps.
+    /// In the folders above the listed folders. Nobody has imported those, so a file there is read only if it also has
+    /// the modification time of the missing file, which a move keeps.
     Nearby,
 }
 
@@ -46,11 +53,11 @@ struct Candidate {
     path: PathBuf,
     state: FileState,
     disk: Disk,
-    /// The folder that is listed for it if it is in none.
+    /// The folder to put on the list if the file is in no listed folder.
     top: PathBuf,
 }
 
-/// What makes a file a candidate.
+/// The lengths, names and directories of the missing files. A file is a candidate if it has any of these.
 #[derive(Clone, Default)]
 struct Wanted {
     sizes: HashSet<u64>,
@@ -71,8 +78,10 @@ impl InPlace {
         Ok(!self.stop.is_cancelled())
     }
 
-    /// The caller holds `searching`.
+    /// Runs all steps of the search for these files, and remembers those that were not found. The caller must hold the
+    /// lock `searching`.
     pub(super) fn search_for(&self, mut sought: Vec<ListedFile>) -> Result<()> {
+        debug_assert!(self.searching.is_locked(), "the caller holds the lock");
         let mut look_alikes = HashMap::<_, Vec<_>>::new();
         // A folder that is gone comes first, so that it is still followed if it was moved into another one.
         let likely =
@@ -107,13 +116,13 @@ impl InPlace {
         sought.retain(|file| self.instead_of(file, self.probe(file)).is_some());
     }
 
-    /// Follows the files that are gone from the folders with these locations, if they are together in one of the
-    /// `places`.
+    /// Groups the missing files by their folders, for the folders with one of these `locations`, and looks for each
+    /// group in its `places`. The files that are found are removed from `sought`.
     fn follow_groups(
         &self,
         sought: &mut Vec<ListedFile>,
         locations: &[Location],
-        places: &dyn Fn(&Folder, &[ListedFile]) -> Vec<Top>,
+        places: &dyn Fn(&Folder, &[ListedFile]) -> Vec<SearchRoot>,
     ) -> Result<()> {
         let location = |id| self.table.lock().location(id);
         let mut groups = BTreeMap::<FolderId, Vec<ListedFile>>::new();
@@ -123,13 +132,17 @@ impl InPlace {
                 groups.entry(file.folder()).or_default().push(file.clone());
             }
         }
+        // One file alone is no sign that a folder has moved.
         groups.retain(|id, files| files.len() > 1 || location(*id) == Location::NoFolder);
         if groups.is_empty() {
             return Ok(());
         }
         for (id, files) in groups {
             // Only a person says where the folder of a lost PC is.
-            if let Some(status) = self.folder(id).filter(|one| one.folder.path.is_absolute()) {
+            if let Some(status) = self
+                .folder(id)
+                .filter(|status| status.folder.path.is_absolute())
+            {
                 self.follow_files(&status.folder, &files, &places(&status.folder, &files))?;
             }
         }
@@ -137,8 +150,10 @@ impl InPlace {
         Ok(())
     }
 
-    /// Looks for each file in an area. Those that may be a changed form of one that is not found go into
-    /// `look_alikes`, with whether their names and by how much their lengths differ.
+    /// Looks for each of the `sought` files among `candidates`, and removes the files that it finds.
+    ///
+    /// A file that is not found may have been both moved and changed. So candidates of a similar length with its name
+    /// or in its directory go into `look_alikes`, each with whether its name differs and by how much its length does.
     fn find_singly(
         &self,
         sought: &mut Vec<ListedFile>,
@@ -152,12 +167,21 @@ impl InPlace {
         let mut by_size = HashMap::<_, Vec<_>>::new();
         let mut by_name = HashMap::<_, Vec<_>>::new();
         let mut by_directory = HashMap::<_, Vec<_>>::new();
-        for one in candidates {
-            by_size.entry(one.state.size).or_default().push(one);
-            by_name.entry(one.path.file_name()).or_default().push(one);
-            by_directory.entry(one.path.parent()).or_default().push(one);
+        for candidate in candidates {
+            by_size
+                .entry(candidate.state.size)
+                .or_default()
+                .push(candidate);
+            by_name
+                .entry(candidate.path.file_name())
+                .or_default()
+                .push(candidate);
+            by_directory
+                .entry(candidate.path.parent())
+                .or_default()
+                .push(candidate);
         }
-        let mut homes = Homes::new(self);
+        let mut recorder = FileRecorder::new(self);
         let mut taken = HashSet::new();
         let mut left = Vec::new();
         for file in sought.drain(..) {
@@ -166,19 +190,21 @@ impl InPlace {
                 .into_iter()
                 .flatten()
                 .copied();
-            let free = same_size.filter(|one| !taken.contains(&one.path));
+            let free = same_size.filter(|candidate| !taken.contains(&candidate.path));
             if let Some((found, state, is_trusted)) = self.pick(&file, free.collect(), area) {
                 taken.insert(found.path.clone());
-                homes.move_file(&file, &found.path, state, is_trusted, &found.top);
+                recorder.move_file(&file, &found.path, state, is_trusted, &found.top);
                 continue;
             }
             let named = by_name.get(&file.path.file_name()).into_iter().flatten();
-            for one in named.chain(by_directory.get(&file.path.parent()).into_iter().flatten()) {
-                let distance = one.state.size.abs_diff(file.state().size);
-                let is_renamed = one.path.file_name() != file.path.file_name();
-                if distance <= METADATA_BYTES_MAX && one.path != file.path {
+            for candidate in
+                named.chain(by_directory.get(&file.path.parent()).into_iter().flatten())
+            {
+                let distance = candidate.state.size.abs_diff(file.state().size);
+                let is_renamed = candidate.path.file_name() != file.path.file_name();
+                if distance <= METADATA_BYTES_MAX && candidate.path != file.path {
                     let alike = look_alikes.entry(file.id).or_default();
-                    alike.push((is_renamed, distance, one.path.clone()));
+                    alike.push((is_renamed, distance, candidate.path.clone()));
                     alike.sort();
                     alike.truncate(LOOK_ALIKES_MAX);
                 }
@@ -186,10 +212,11 @@ impl InPlace {
             left.push(file);
         }
         *sought = left;
-        homes.write()
+        recorder.write()
     }
 
-    /// The one of these files with the right length that is the sought one, with its state and whether it is trusted.
+    /// Picks the candidate that is `file`, among `candidates` of the right length. Also returns the state to list it
+    /// with, and whether it is trusted.
     fn pick<'a>(
         &self,
         file: &ListedFile,
@@ -198,30 +225,37 @@ impl InPlace {
     ) -> Option<(&'a Candidate, FileState, bool)> {
         let was = file.state();
         // The time of a file of a lost PC is unknown.
-        let has_time = |one: &Candidate| {
-            one.state.modified_ns == was.modified_ns || was.modified_ns == 0 && area == Area::Inside
+        let has_time = |candidate: &Candidate| {
+            candidate.state.modified_ns == was.modified_ns
+                || was.modified_ns == 0 && area == Area::Inside
         };
-        let has_name = |one: &Candidate| one.path.file_name() == file.path.file_name();
+        let has_name = |candidate: &Candidate| candidate.path.file_name() == file.path.file_name();
         // A file is not moved onto a second copy that is listed already.
         let listed = self.files_of(&file.id);
-        candidates.retain(|one| listed.iter().all(|other| other.path != one.path));
-        candidates.retain(|one| area == Area::Inside || has_time(one));
-        candidates.sort_by_key(|one| (!has_time(one), !has_name(one)));
-        // With name, length and time it is not read now, so a folder of thousands is found at once. The time alone is
-        // too little: the RAW files of a burst have one length and one time.
+        candidates.retain(|candidate| listed.iter().all(|other| other.path != candidate.path));
+        candidates.retain(|candidate| area == Area::Inside || has_time(candidate));
+        candidates.sort_by_key(|candidate| (!has_time(candidate), !has_name(candidate)));
+        // A candidate with the same name, length and time is accepted without being read, so a folder of thousands is
+        // found at once. The time alone is too little, because the RAW files of a burst have one length and one time.
         let is_overwritten = self.instead_of(file, self.probe(file)) != Some(Instead::Nothing);
-        let is_plain = |one: &Candidate| {
-            has_time(one) && has_name(one) && self.at(&one.path).is_none_or(|id| id == file.id)
+        let is_obvious = |candidate: &Candidate| {
+            has_time(candidate)
+                && has_name(candidate)
+                && self.at(&candidate.path).is_none_or(|id| id == file.id)
         };
-        if let Some(one) = candidates
+        if let Some(candidate) = candidates
             .first()
-            .filter(|one| is_plain(one) && !is_overwritten)
+            .filter(|candidate| is_obvious(candidate) && !is_overwritten)
         {
-            return Some((one, was, file.entry.is_trusted && one.state == was));
+            return Some((
+                candidate,
+                was,
+                file.entry.is_trusted && candidate.state == was,
+            ));
         }
-        candidates.into_iter().find_map(|one| {
-            let (id, state) = self.hash(&one.disk, &one.path)?;
-            (id == file.id).then_some((one, state, true))
+        candidates.into_iter().find_map(|candidate| {
+            let (id, state) = self.hash(&candidate.disk, &candidate.path)?;
+            (id == file.id).then_some((candidate, state, true))
         })
     }
 
@@ -247,27 +281,31 @@ impl InPlace {
             let top = match (area, status.location) {
                 (Area::Inside, Location::Here) => Some(status.folder.path.clone()),
                 (Area::Nearby, Location::Here | Location::NoFolder) => {
-                    let has_lost_one = sought.iter().any(|file| file.folder() == status.folder.id);
-                    has_lost_one.then(|| self.above(&status.folder)).flatten()
+                    let has_lost_a_file =
+                        sought.iter().any(|file| file.folder() == status.folder.id);
+                    has_lost_a_file
+                        .then(|| self.above(&status.folder))
+                        .flatten()
                 }
                 _ => None,
             };
             tops.extend(top.map(|top| (top, status.folder.disk.clone())));
         }
-        // Each folder is walked once, and each disk only as a top of its own.
-        let mut closed = HashSet::<PathBuf>::from_iter(platform::mount_points());
-        closed.extend(tops.keys().cloned());
-        closed.extend(folders.iter().map(|status| status.folder.path.clone()));
-        closed.insert(self.library.clone());
+        // A walk does not enter the other starting points, so that no folder is walked twice, and does not cross into
+        // other disks.
+        let mut excluded = HashSet::<PathBuf>::from_iter(platform::mount_points());
+        excluded.extend(tops.keys().cloned());
+        excluded.extend(folders.iter().map(|status| status.folder.path.clone()));
+        excluded.insert(self.library.clone());
         let mut candidates = Vec::new();
         for (top, disk) in tops {
-            let (wanted, closed, stop, own) = (
+            let (wanted, excluded, stop, owned_disk) = (
                 wanted.clone(),
-                closed.clone(),
+                excluded.clone(),
                 self.stop.clone(),
                 disk.clone(),
             );
-            let list = move || walk(&top, &own, area, &wanted, &closed, &stop);
+            let list = move || walk(&top, &owned_disk, area, &wanted, &excluded, &stop);
             candidates.extend(self.shares.ask(&disk, list).into_iter().flatten());
         }
         let table = self.table.lock();
@@ -277,39 +315,42 @@ impl InPlace {
             .map(|file| (file.path, file.entry.state));
         let unchanged = HashMap::<_, _>::from_iter(unchanged);
         drop(table);
-        candidates.retain(|one: &Candidate| unchanged.get(&one.path) != Some(&one.state));
+        candidates.retain(|candidate: &Candidate| {
+            unchanged.get(&candidate.path) != Some(&candidate.state)
+        });
         candidates
     }
 }
 
-/// The folder in which most of these files have the paths that they had in theirs.
-fn shared_top(files: &[ListedFile], candidates: &[Candidate]) -> Option<Top> {
+/// The folder below which the most candidates have the same relative paths that `files` had in their old folder.
+fn shared_top(files: &[ListedFile], candidates: &[Candidate]) -> Option<SearchRoot> {
     let by_name = files
         .iter()
         .map(|file| ((file.path.file_name(), file.state().size), file));
     let by_name = HashMap::<_, _>::from_iter(by_name);
     let mut counts = BTreeMap::<&Path, (usize, &Disk)>::new();
-    for one in candidates {
-        if let Some(file) = by_name.get(&(one.path.file_name(), one.state.size))
-            && one.path.ends_with(file.inside())
-            && let Some(top) = one.path.ancestors().nth(file.inside().iter().count())
+    for candidate in candidates {
+        if let Some(file) = by_name.get(&(candidate.path.file_name(), candidate.state.size))
+            && candidate.path.ends_with(file.inside())
+            && let Some(top) = candidate.path.ancestors().nth(file.inside().iter().count())
         {
-            counts.entry(top).or_insert((0, &one.disk)).0 += 1;
+            counts.entry(top).or_insert((0, &candidate.disk)).0 += 1;
         }
     }
     let (top, (_, disk)) = counts.into_iter().max_by_key(|(_, (count, _))| *count)?;
-    Some(Top {
+    Some(SearchRoot {
         depth: 0,
-        ..Top::new(top.to_owned(), disk.clone())
+        ..SearchRoot::new(top.to_owned(), disk.clone())
     })
 }
 
+/// Walks the folder `top`, and returns the files in it that match `wanted`.
 fn walk(
     top: &Path,
     disk: &Disk,
     area: Area,
     wanted: &Wanted,
-    closed: &HashSet<PathBuf>,
+    excluded: &HashSet<PathBuf>,
     stop: &Cancel,
 ) -> Vec<Candidate> {
     let is_entered = |entry: &DirEntry| {
@@ -318,7 +359,7 @@ fn walk(
             Area::Inside => !is_passed_over(path, is_folder, Path::exists),
             Area::Nearby => is_searched(path, is_folder),
         };
-        entry.depth() == 0 || is_open && !(is_folder && closed.contains(path))
+        entry.depth() == 0 || is_open && !(is_folder && excluded.contains(path))
     };
     let entries = WalkDir::new(top)
         .into_iter()
@@ -338,6 +379,7 @@ fn walk(
         Some(Candidate {
             state: FileState::of(&found),
             disk: disk.clone(),
+            // The subfolder of `top` that contains the file, or `top` itself for a file directly in it.
             top: entry
                 .path()
                 .ancestors()

@@ -1,7 +1,8 @@
-//! Keeps a share that does not answer from stopping Kinfolio.
+//! Keeps a network share that does not answer from blocking Kinfolio.
 //!
-//! A request to a share whose server is off can block for minutes, or for ever, and cannot be cancelled. So such a
-//! request runs on a thread of its own, which is left behind if the share hangs. No further request goes to that share
+//! A request to a share whose server is off can block for minutes, or for ever, and cannot be cancelled. One NAS that
+//! is switched off would then stop the checks of all folders in place. So work on a share goes through [`Shares::ask`],
+//! which runs it on its own thread and abandons that thread if the share hangs. No further request goes to that share
 //! until it has answered again.
 
 use std::collections::HashSet;
@@ -14,20 +15,23 @@ use kinfolio_common::platform::Disk;
 use kinfolio_environment::threads;
 use parking_lot::Mutex;
 
-/// After this time without a result, the share is asked whether it still answers. Hashing a video takes far longer.
+/// After this time without a result, a second request tests whether the share still answers. The time alone proves
+/// nothing, because hashing a video takes far longer.
 const WORK_TIME: Duration = Duration::from_secs(1);
 
-/// How long that answer may take. A NAS whose disks spin up takes longer, and is away until they have.
+/// How long that test may take. A NAS whose disks spin up takes longer, and counts as away until they have.
 const ANSWER_TIME: Duration = Duration::from_secs(2);
 
+/// Remembers which network shares hang.
 #[derive(Default)]
 pub(super) struct Shares {
-    /// The roots of the disks that owe an answer.
+    /// The roots of the disks whose last test has not returned yet.
     hanging: Arc<Mutex<HashSet<PathBuf>>>,
 }
 
 impl Shares {
-    /// Does work on a disk. `None` if the disk hangs.
+    /// Runs `work`, which accesses `disk`, and waits for its result. Returns `None` if the disk hangs. Work on a local
+    /// disk runs directly on this thread.
     pub(super) fn ask<T: Send + 'static>(
         &self,
         disk: &Disk,
@@ -52,7 +56,8 @@ impl Shares {
         self.hanging.lock().contains(&disk.root)
     }
 
-    /// Asks for the free space, because the system answers most other questions from its cache.
+    /// Tests whether a share answers. If not, it counts as hanging until the test returns. The test asks for the free
+    /// space, because the system answers most other questions from its cache.
     fn answers(&self, disk: &Disk) -> bool {
         let root = disk.root.clone();
         let Some(answer) = on_own_thread(move || drop(fs4::available_space(root))) else {
@@ -75,7 +80,7 @@ impl Shares {
     }
 }
 
-/// `None` if the system has no thread left.
+/// Runs `work` on a detached thread, and returns the receiver of its result. `None` if no thread can be started.
 fn on_own_thread<T: Send + 'static>(
     work: impl FnOnce() -> T + Send + 'static,
 ) -> Option<Receiver<T>> {

@@ -1,4 +1,8 @@
-//! The list of folders and files in memory, and the changes that it takes. Nothing here asks the file system.
+//! The list of folders and files in place, in memory.
+//!
+//! Durable changes are [`Record`]s, which `InPlace::change` first writes to the log and then passes to
+//! [`Table::apply`]. Opening the library applies the same records again, so both arrive at the same table. Only each
+//! folder's [`Sighting`] is not stored. Nothing here asks the file system.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::ffi::OsString;
@@ -14,19 +18,22 @@ use tokio::time::Instant;
 use super::folder::{Folder, Location, Question};
 use super::{PathKey, key_of_real};
 
+/// All folders and files in place. Each [`Entry`] names a folder that is in `folders`.
 #[derive(Default)]
 pub(super) struct Table {
     pub(super) folders: BTreeMap<FolderId, FolderRow>,
-    /// The files of each original. There is at least one.
+    /// The files of each original. No list is empty.
     pub(super) files: HashMap<FileHash, Vec<Entry>>,
-    /// Which original each file was last taken for. A file stays here when its photo is purged.
+    /// The original that was last seen at each path. A path stays here when its photo is purged, so that the file is
+    /// still known as a person's own.
     pub(super) by_path: HashMap<PathKey, FileHash>,
-    /// How the files of each original have moved, the earliest move first, until the ledger has that.
+    /// The moves of each original's files that the ledger does not have yet, the earliest first.
     pub(super) moves: BTreeMap<FileHash, Vec<Move>>,
     /// Grows when a folder, its location or the mark of a file changes.
     pub(super) revision: u64,
 }
 
+/// A listed folder, with what the table derives about it.
 pub(super) struct FolderRow {
     pub(super) folder: Folder,
     pub(super) sighting: Sighting,
@@ -36,31 +43,32 @@ pub(super) struct FolderRow {
     counts: [usize; 4],
 }
 
-/// What this process has seen of a folder.
+/// What this process has seen of a folder. This is not stored.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Sighting {
     pub(super) location: Location,
-    /// When it was last here. The list on disk has this time only to the hour.
+    /// When the folder was last found. The list on disk has this time only to the hour.
     pub(super) seen_ms: i64,
     /// Whether another connected disk with the same id has the folder, or has had it.
     pub(super) has_clone: bool,
-    /// The folder on that disk.
+    /// The folder's path on that clone.
     pub(super) clone: Option<PathBuf>,
     /// A place that has many of its files, but that Kinfolio does not take without being asked.
     pub(super) suggestion: Option<PathBuf>,
-    /// A folder that may have taken its place while it is away, with the connected disk of that. A person has to say
-    /// so.
+    /// While the folder is away: the path and the disk of a copy that may have replaced it. A person has to confirm
+    /// that.
     pub(super) copy: Option<(PathBuf, Disk)>,
-    /// The connected disks on which a copy of it was looked for since it went away. A disk without an id has the names
-    /// in its root too, because another one can take its letter between two looks.
+    /// The connected disks that were searched for a copy since the folder went away. A disk without an id comes with
+    /// the names in its root, because another disk can take its letter between two looks.
     pub(super) searched_disks: Vec<(Disk, BTreeSet<OsString>)>,
     /// How many files of its sample were there at the last look.
     pub(super) sample_found: Option<usize>,
-    /// Whether it had none of them, not even with another length.
+    /// Whether the folder had no file of its sample, not even with another length, so that the disk may be a foreign
+    /// one with the same id.
     pub(super) looks_foreign: bool,
-    /// The question that the last look has led to. Time alone can change it.
+    /// The question at the last look. It is kept to notice a change, because time alone can make a folder overdue.
     pub(super) question: Option<Question>,
-    /// When it was found at a new place.
+    /// When the folder was found at a new path.
     pub(super) moved_at: Option<Instant>,
 }
 
@@ -68,17 +76,17 @@ pub(super) struct Sighting {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Entry {
     pub(super) folder: FolderId,
-    /// Its path in that folder.
+    /// The file's path inside that folder.
     pub(super) inside: PathBuf,
     pub(super) key: PathKey,
-    /// What the system said about it when it was hashed.
+    /// The file's length and times when it was hashed.
     pub(super) state: FileState,
-    /// False if it has to be hashed before it is read, whatever the system says.
+    /// False if the file has to be hashed before it is read, whatever its length and times are.
     pub(super) is_trusted: bool,
     pub(super) mark: Mark,
 }
 
-/// What was decided about a file.
+/// What was decided about a listed file. The log stores a variant by its position, so the order must not change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Mark {
     /// It is expected at its path.
@@ -101,14 +109,14 @@ pub struct ListedFile {
     pub(super) entry: Entry,
 }
 
-/// A file has another path, or is gone while its original has another file.
+/// A change of a file's path that the ledger still has to record, because the library lists photos by their folders.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Move {
     /// The original.
     pub id: FileHash,
     /// The earlier path.
     pub from: PathBuf,
-    /// The new one.
+    /// The new path. `None` if the file is gone while its original has another file.
     pub to: Option<PathBuf>,
     /// How many moves in a row this stands for.
     pub(super) steps: usize,
@@ -118,17 +126,17 @@ pub struct Move {
 pub(super) enum Record {
     /// A new folder, or other values for a listed one.
     Folder(Box<Folder>),
-    /// A folder goes, with its files.
+    /// Removes a folder with its files.
     FolderRemoved(FolderId),
-    /// A new file, or other values for the one with this original, folder and path.
+    /// Adds a file, or replaces the entry with the same original, folder and path.
     File(FileHash, Entry),
     FileRemoved(FileHash, FolderId, PathBuf),
-    /// The files of an original go, and the path with this key stays known as a person's.
+    /// Removes all files of a purged original. Their paths stay in `by_path`, and so does the path with this key.
     Released(FileHash, PathKey),
     /// The path with this key is known as a person's file of an original.
     Known(FileHash, PathKey),
     Moved(Move),
-    /// The earliest move of an original is dealt with.
+    /// Removes the earliest move of an original, which has been dealt with.
     MoveRecorded(FileHash),
 }
 
@@ -167,7 +175,7 @@ impl ListedFile {
         self.entry.key
     }
 
-    /// What the system said about it when it was hashed.
+    /// The file's length and times when it was hashed.
     pub fn state(&self) -> FileState {
         self.entry.state
     }
@@ -255,10 +263,11 @@ impl Table {
         files.filter(move |file| file.folder() == folder)
     }
 
-    /// A file as it is listed now. `None` if it is not.
+    /// The current entry of a file that was read from the table earlier. `None` if it is no longer listed.
     pub(super) fn current(&self, file: &ListedFile) -> Option<ListedFile> {
         let mut files = self.files.get(&file.id)?.iter();
-        let entry = files.find(|one| one.folder == file.folder() && one.inside == file.inside())?;
+        let entry =
+            files.find(|entry| entry.folder == file.folder() && entry.inside == file.inside())?;
         Some(self.listed(file.id, entry))
     }
 
@@ -270,12 +279,14 @@ impl Table {
     /// See [`super::InPlace::listed_folder`]. It begins at the outermost imported folder, as an import of that would.
     pub(super) fn listed_folder(&self, path: &Path) -> Option<String> {
         let around = self.folders.values().map(|row| &row.folder);
-        let around = around.filter(|one| one.path.is_absolute() && path.starts_with(&one.path));
-        let top = around.max_by_key(|one| {
-            let depth = one.path.iter().count().cast_signed();
+        let around =
+            around.filter(|folder| folder.path.is_absolute() && path.starts_with(&folder.path));
+        // Prefer the outermost imported folder. If none is imported, take the innermost folder.
+        let top = around.max_by_key(|folder| {
+            let depth = folder.path.iter().count().cast_signed();
             (
-                one.is_imported,
-                if one.is_imported { -depth } else { depth },
+                folder.is_imported,
+                if folder.is_imported { -depth } else { depth },
             )
         })?;
         let below = path.parent()?.strip_prefix(&top.path).ok()?;
@@ -284,7 +295,7 @@ impl Table {
         Some(Vec::from_iter(names).join("/"))
     }
 
-    /// The earliest move of each original. If its file has moved on since, both are one move.
+    /// The earliest move of each original. Later moves that continue from its new path are merged into it.
     pub(super) fn next_moves(&self) -> Vec<Move> {
         let joined = |moves: &Vec<Move>| {
             let mut whole = moves.first()?.clone();
@@ -330,7 +341,8 @@ impl Table {
         let (id, real) = (folder.id, folder.real.clone());
         row.folder = folder;
         if has_moved {
-            // Of several versions at one path, the one that the path was last taken for comes last.
+            // The keys depend on the folder's path, so compute them again. Of several versions at one path, the version
+            // that `by_path` names comes last, so that it keeps the path.
             let mut files = Vec::from_iter(self.files_in(id));
             files.sort_by_key(|file| self.by_path.get(&file.key()) == Some(&file.id));
             for file in files {
@@ -341,13 +353,13 @@ impl Table {
     }
 
     fn put_file(&mut self, id: FileHash, entry: Entry) {
-        // A file that was changed meanwhile may name a folder that has gone since.
+        // The record may have been prepared before its folder was removed.
         if !self.folders.contains_key(&entry.folder) {
             return;
         }
         let before = self.take_file(id, entry.folder, &entry.inside);
         self.revision +=
-            u64::from(before.as_ref().map_or(Mark::Listed, |one| one.mark) != entry.mark);
+            u64::from(before.as_ref().map_or(Mark::Listed, |entry| entry.mark) != entry.mark);
         // A new mark for an overwritten version must not take the path from the version that is there now.
         let is_only_marked = before.as_ref().is_some_and(|before| {
             before.key == entry.key && (before.state == entry.state || !entry.is_trusted)
@@ -368,11 +380,15 @@ impl Table {
 
     fn take_file(&mut self, id: FileHash, folder: FolderId, inside: &Path) -> Option<Entry> {
         let entries = self.files.get_mut(&id)?;
-        let is_it = |one: &Entry| one.folder == folder && one.inside == inside;
-        let entry = entries.remove(entries.iter().position(is_it)?);
+        let is_wanted = |other: &Entry| other.folder == folder && other.inside == inside;
+        let entry = entries.remove(entries.iter().position(is_wanted)?);
         let row = self.folders.get_mut(&folder)?;
+        debug_assert!(
+            row.counts[entry.mark as usize] > 0,
+            "`put_file` has counted each entry"
+        );
         row.counts[entry.mark as usize] -= 1;
-        if entries.iter().all(|one| one.folder != folder) {
+        if entries.iter().all(|other| other.folder != folder) {
             row.ids.remove(&id);
         }
         if entries.is_empty() {
@@ -381,7 +397,7 @@ impl Table {
         Some(entry)
     }
 
-    /// Forgets that a path is that of an original, unless another folder lists the original at the same path.
+    /// Removes the path `key` of an original from `by_path`, unless another folder lists the original at the same path.
     fn forget_key(&mut self, key: &PathKey, id: FileHash) {
         let mut others = self.files.get(&id).into_iter().flatten();
         if self.by_path.get(key) == Some(&id) && others.all(|other| other.key != *key) {

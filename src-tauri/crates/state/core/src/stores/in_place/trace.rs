@@ -1,4 +1,7 @@
-//! What the system has recorded about a file whose content has changed.
+//! Finds out whether the system has recorded a write to a file in place whose content has changed.
+//!
+//! `replacement.rs` needs this to distinguish an edit from damage. A program that saves a photo leaves a trace in the
+//! file's times, whereas a failing disk changes bytes without any write.
 
 use std::path::Path;
 
@@ -8,10 +11,10 @@ use kinfolio_stores::FileState;
 
 use super::{InPlace, key_of};
 
-/// What the system says about a change.
+/// What the system has recorded about a change of a file's content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trace {
-    /// It has recorded no write, although it records each one.
+    /// The system has recorded no write, although it records every write. So the change is damage.
     None,
     /// The file has its earlier length and time. `exiftool -P` and digiKam can leave it so.
     SameTime,
@@ -20,11 +23,12 @@ pub enum Trace {
 }
 
 impl InPlace {
-    /// How the file at a path differs from when it was hashed as an original. It blocks.
+    /// Compares the length and times of the file at `path` with those that it had when it was hashed as the original
+    /// `id`. It blocks.
     pub fn trace(&self, id: &FileHash, path: &Path) -> Trace {
         let key = key_of(path);
         let listed = self.files_of(id).into_iter().find(|file| file.key() == key);
-        // A file that has moved is listed with its new state before it is hashed.
+        // Only a state that was confirmed by a hash counts. A file that has moved is listed before it is hashed.
         let hashed =
             listed.filter(|file| file.entry.is_trusted || self.found.lock().rotten.contains(&key));
         let now = path.metadata().ok().map(|found| FileState::of(&found));

@@ -1,4 +1,5 @@
-//! Why an answer about a folder is refused.
+//! The reasons for which a person's answer about a missing folder in place is refused. Each text says what to do
+//! instead.
 
 use crate::error::{Code, FeatureError};
 
@@ -10,7 +11,7 @@ pub enum AnswerError {
         "this device has no folder in place called “{0}”: `kinfolio in-place` lists its folders"
     )]
     Unknown(String),
-    /// The chosen path is of no use.
+    /// The chosen path is not a folder, does not answer, or is inside the library.
     #[error(
         "{0} is not a folder that answers, or it is a part of the library: choose another folder"
     )]
@@ -22,19 +23,19 @@ pub enum AnswerError {
     TooFew {
         /// The chosen folder.
         path: String,
-        /// The name of the missing one.
+        /// The name of the missing folder.
         name: String,
-        /// The files that it has.
+        /// The number of files that the chosen folder has.
         found: usize,
         /// The files that were looked for.
         sought: usize,
     },
-    /// The place for the files is taken.
+    /// The folder into which the files would be written has other files.
     #[error(
         "{0} exists and has files in it, and Kinfolio writes only into a new folder: choose another place"
     )]
     Taken(String),
-    /// The place for the files is too small.
+    /// The chosen disk has too little free space.
     #[error(
         "the photos need {} MB with some room to spare, and {path} has only {} MB free: choose a place on a larger disk",
         needed.div_ceil(1_000_000),
@@ -48,7 +49,7 @@ pub enum AnswerError {
         /// The bytes that are free.
         free: u64,
     },
-    /// Nothing is to be got back.
+    /// No missing file is available from a backup or another device.
     #[error(
         "no file of “{0}” is missing that a backup or another device has, so nothing was written"
     )]

@@ -1,4 +1,9 @@
-//! The answer that gets the files of a folder back: where they are written, and whether they fit there.
+//! The answer *get the photos back*: plans a new folder for the files of a missing folder in place, and lists the files
+//! there with [`Mark::Wanted`].
+//!
+//! This module writes no photos. The feature `replication` downloads each wanted file, and calls
+//! [`InPlace::note_written`]. The target must have no files, unless it is the folder that lacks them, so the photos are
+//! never mixed into an unrelated folder.
 
 use std::collections::{BTreeSet, HashSet};
 use std::fs;
@@ -23,12 +28,13 @@ const SPARE_BYTES: u64 = 10 << 20;
 /// The name for a folder that had none, because it was a whole disk.
 const UNNAMED: &str = "Photos";
 
-/// A new folder that has room for the files of a missing one.
+/// The plan to write the files of a missing folder into a new folder, which has room for them.
 pub struct NewFolder {
     path: PathBuf,
     disk: Disk,
-    /// The files to write there, and those that cannot be.
+    /// The files to write there.
     wanted: Vec<ListedFile>,
+    /// The missing files whose originals are not available.
     others: Vec<ListedFile>,
 }
 
@@ -43,7 +49,7 @@ impl NewFolder {
         self.wanted.len()
     }
 
-    /// The number of the others.
+    /// The number of missing files that cannot be written, because their originals are not available.
     pub fn left_out(&self) -> usize {
         self.others.len()
     }
@@ -89,7 +95,8 @@ impl InPlace {
         })
     }
 
-    /// Makes that folder, and notes that the files are to be written there. The other files are given up.
+    /// Creates the planned folder, and marks its files as wanted there. The files that are not available are marked as
+    /// deleted. Returns the folder's id.
     pub fn get_back(
         &self,
         asked: &Asked,
@@ -105,7 +112,8 @@ impl InPlace {
         fs::create_dir_all(&path).doing("create", &path)?;
         let real = path.canonicalize().doing("find", &path)?;
         let is_own_place = real == old.real && old.is_on(&disk) && old.path.is_absolute();
-        // The old folder stays listed, because its disk may turn up with files that the backup lacks.
+        // At another location the folder gets a new id, and the old folder stays listed, because its disk may turn up
+        // with files that the backup lacks. A lost PC's folder has no location here, so it keeps its id.
         let keeps_id = !old.path.is_absolute() || is_own_place;
         let mut new = Folder {
             name: old.name.clone(),
@@ -158,7 +166,7 @@ impl InPlace {
         };
         let is_renamed = entry.inside != wanted.entry.inside;
         self.change(|table| {
-            // Its photo may have been purged meanwhile.
+            // The photo may have been purged meanwhile, and its file must not be listed again then.
             let records = [Record::File(wanted.id, entry)].into_iter();
             let records = records.chain(is_renamed.then(|| wanted.removed()));
             records
@@ -168,6 +176,7 @@ impl InPlace {
     }
 }
 
+/// Whether a folder contains any file at any depth, apart from hidden files and others that searches skip.
 fn has_files(path: &Path) -> bool {
     let entries = WalkDir::new(path).into_iter();
     let mut entries = entries.filter_entry(|entry| {

@@ -1,8 +1,11 @@
-//! Converts the records of versions 0.3 and 0.4.
+//! Converts the records that versions 0.3 and 0.4 have written to `in-place.log` into today's folders and files.
 //!
-//! They have one absolute path for each original, the mount point of its disk, and a list of folders to search. Nothing
-//! here asks the file system, because a share may hang. The folders get the ids of their disks when they are first
-//! found.
+//! Those versions stored one absolute path for each original, the mount point of its disk, and a list of folders to
+//! search. They did not store which folder a file is in, so [`Older`] collects their records during the replay and
+//! assigns the files at the end.
+//!
+//! Nothing here asks the file system, because a network share that hangs would keep the library from opening. The
+//! folders get the ids of their disks when they are first located.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
@@ -14,15 +17,15 @@ use kinfolio_stores::FileState;
 use super::super::PathKey;
 use super::super::folder::Folder;
 use super::super::table::{Entry, Mark, Move, Record, Table};
-use super::{Written, read_path};
+use super::{RecordHead, read_path};
 
-/// The older records of a log, as far as it was read.
+/// The records of older versions that the replay has read so far.
 #[derive(Default)]
 pub(super) struct Older {
     folders: BTreeSet<PathBuf>,
     files: HashMap<FileHash, OlderFile>,
     moved_from: BTreeMap<FileHash, PathBuf>,
-    /// The number of files so far.
+    /// The number of file records so far.
     count: usize,
 }
 
@@ -37,11 +40,12 @@ struct OlderFile {
 }
 
 impl Older {
-    /// Notes what a record means for the older ones. Returns whether that is all that it means.
-    pub(super) fn takes(&mut self, start: &Written<'_>, rest: &[u8], table: &mut Table) -> bool {
+    /// Takes note of one record. Returns true if the record is from an older version and needs no further handling.
+    /// Otherwise the caller applies it.
+    pub(super) fn takes(&mut self, start: &RecordHead<'_>, rest: &[u8], table: &mut Table) -> bool {
         match *start {
-            Written::Folder(path) if rest.is_empty() => self.folders.extend(read_path(path)),
-            Written::File {
+            RecordHead::Folder(path) if rest.is_empty() => self.folders.extend(read_path(path)),
+            RecordHead::File {
                 id,
                 path,
                 key,
@@ -49,7 +53,7 @@ impl Older {
                 state,
                 is_trusted,
             } if rest.is_empty() => {
-                // There it is the only file of its original.
+                // In those versions an original has only one file, so this file replaces all others.
                 self.forget(FileHash(id), table);
                 self.count += 1;
                 let file = read_path(path).map(|path| OlderFile {
@@ -62,17 +66,20 @@ impl Older {
                 });
                 self.files.extend(file.map(|file| (FileHash(id), file)));
             }
-            Written::Forgotten(id) => {
+            RecordHead::Forgotten(id) => {
                 self.forget(FileHash(id), table);
                 self.moved_from.remove(&FileHash(id));
             }
-            Written::Moved(id, from) if rest.is_empty() => {
+            RecordHead::Moved(id, from) if rest.is_empty() => {
                 if let Some(from) = read_path(from) {
                     self.moved_from.entry(FileHash(id)).or_insert(from);
                 }
             }
-            Written::MoveRecorded(id) => return self.moved_from.remove(&FileHash(id)).is_some(),
-            Written::File { id, .. } | Written::Released(id, _) | Written::FileRemoved(id, ..) => {
+            RecordHead::MoveRecorded(id) => return self.moved_from.remove(&FileHash(id)).is_some(),
+            // A newer record about an original replaces the older record.
+            RecordHead::File { id, .. }
+            | RecordHead::Released(id, _)
+            | RecordHead::FileRemoved(id, ..) => {
                 self.files.remove(&FileHash(id));
                 return false;
             }
@@ -91,18 +98,19 @@ impl Older {
     /// Puts the files into the table, each in a folder on its own disk. Returns whether there were older records.
     pub(super) fn convert(self, table: &mut Table, seen_ms: i64) -> bool {
         let was_older = self.count > 0 || !self.folders.is_empty();
-        // Of several versions at one path, the latest comes last.
+        // Keep the order of the log, so that the latest of several versions at one path wins.
         let mut files = Vec::from_iter(self.files);
         files.sort_by_key(|(_, file)| file.number);
         let known = table.folders.values().map(|row| &row.folder);
-        let known = known.map(|one| ((one.path.clone(), one.disk.root.clone()), one.id));
-        let mut made = HashMap::<_, FolderId>::from_iter(known);
+        let known =
+            known.map(|folder| ((folder.path.clone(), folder.disk.root.clone()), folder.id));
+        let mut folder_ids = HashMap::<_, FolderId>::from_iter(known);
         for (id, file) in files {
             let Some(top) = top_of(&file, &self.folders) else {
                 continue;
             };
-            let place = (top.to_owned(), file.disk_root.clone());
-            let folder = *made.entry(place).or_insert_with(|| {
+            let key = (top.to_owned(), file.disk_root.clone());
+            let folder = *folder_ids.entry(key).or_insert_with(|| {
                 let new = folder(top, file.disk_root.clone(), seen_ms);
                 let id = new.id;
                 table.apply(Record::folder(new));
@@ -128,15 +136,17 @@ impl Older {
     }
 }
 
-/// The outermost listed folder around a file, or else the file's own. A disk that is mounted inside it is a folder of
-/// its own.
+/// The path of the folder that a file gets: the outermost older folder that contains it, or else the file's own
+/// directory. If the file is on a disk that is mounted inside that folder, the result is the mount point.
 fn top_of<'a>(file: &'a OlderFile, folders: &BTreeSet<PathBuf>) -> Option<&'a Path> {
     let above = || file.path.ancestors().skip(1);
-    let listed = above().filter(|one| folders.contains(*one)).last();
+    let listed = above()
+        .filter(|ancestor| folders.contains(*ancestor))
+        .last();
     let top = listed
         .or(file.path.parent())
         .filter(|top| top.is_absolute())?;
-    let mounted = above().find(|one| *one == file.disk_root && one.starts_with(top));
+    let mounted = above().find(|ancestor| *ancestor == file.disk_root && ancestor.starts_with(top));
     Some(mounted.unwrap_or(top))
 }
 
