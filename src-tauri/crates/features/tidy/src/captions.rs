@@ -1,5 +1,9 @@
-//! Captions that no person has written. An import leaves out the texts that it knows. This finds the others by their
-//! kind, and those that an earlier version has imported.
+//! The card *captions*: proposes to remove captions that a camera has written, and no person.
+//!
+//! Some cameras put a text such as "OLYMPUS DIGITAL CAMERA" into every photo. An import leaves out the texts that it
+//! knows. This card finds known texts that an earlier version has imported, and recognises unknown texts by their
+//! spread: "Skiing" on the photos of one week is a caption, but "Shot by Acme" on nearly all photos of a camera for a
+//! year is not.
 
 use kinfolio_formats::details::words::is_camera_default;
 
@@ -8,35 +12,42 @@ use crate::hashing::HashMap;
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{Shot, grouped};
 
-/// A camera's text is on at least this many photos, from this many days.
+/// An unknown text must be on at least this many photos to count as a camera's.
 const PHOTOS_MIN: usize = 10;
+/// Those photos must be from at least this many different days.
 const DAYS_MIN: usize = 5;
 
-/// A longer text is a person's, unless it is all in capitals.
+/// A text with more words is from a person, unless it has no lower-case letter.
 const WORDS_MAX: usize = 3;
 
+/// Makes one proposal for each text and camera. `shots` must be sorted by wall time.
 pub(crate) fn propose(shots: &[&Shot]) -> Vec<Proposal> {
     let topic = Card::Captions.topic("");
     let captioned = shots
         .iter()
         .filter_map(|shot| Some(((shot.exif_caption.as_ref()?, &shot.camera), *shot)));
-    let mut counts = HashMap::default();
+    let mut photos_per_camera = HashMap::default();
     let mut proposals = Vec::new();
-    for ((text, camera), mut own) in grouped(captioned) {
-        // A person gives one caption to the photos of an occasion, and not to nearly all that a camera ever took.
+    for ((text, camera), mut with_text) in grouped(captioned) {
+        // A person gives one caption to the photos of an occasion, but not to 80 % of all that a camera ever took.
         let is_sentence = text.split(' ').count() > WORDS_MAX && text.contains(char::is_lowercase);
         let is_everywhere = !camera.is_empty()
             && !is_sentence
-            && own.len() >= PHOTOS_MIN
-            && own.chunk_by(|one, next| one.day() == next.day()).count() >= DAYS_MIN
-            && own[own.len() - 1].day() - own[0].day() > OCCASION_DAYS
+            && with_text.len() >= PHOTOS_MIN
+            && with_text
+                .chunk_by(|previous, next| previous.day() == next.day())
+                .count()
+                >= DAYS_MIN
+            && with_text[with_text.len() - 1].day() - with_text[0].day() > OCCASION_DAYS
             && {
                 let count = || shots.iter().filter(|shot| shot.camera == *camera).count();
-                5 * own.len() >= 4 * *counts.entry(camera).or_insert_with(count)
+                5 * with_text.len() >= 4 * *photos_per_camera.entry(camera).or_insert_with(count)
             };
-        own.retain(|shot| shot.answer(topic).is_none());
-        if !own.is_empty() && (is_everywhere || is_camera_default(text)) {
-            let steps = own.into_iter().map(|shot| (shot, Step::RemoveCaption));
+        with_text.retain(|shot| shot.answer(topic).is_none());
+        if !with_text.is_empty() && (is_everywhere || is_camera_default(text)) {
+            let steps = with_text
+                .into_iter()
+                .map(|shot| (shot, Step::RemoveCaption));
             proposals.push(Proposal::new(
                 Card::Captions,
                 Reason::CameraText,

@@ -1,5 +1,10 @@
-//! Files that few people want between their photos. Whatever somebody has worked on is no clutter, and neither is a
-//! received photo whose original is not in the library: it is often the only picture of that day.
+//! The card *clutter*: screenshots, documents, tiny pictures and photos that came back through a messenger. It proposes
+//! to archive or trash them. They are recognised by file name, size and metadata, and by what recognition has seen in
+//! them.
+//!
+//! Two rules protect photos that matter. A file that somebody has rated, tagged or otherwise worked on is never
+//! clutter. And `IMG-20190805-WA0001.jpg` from WhatsApp is clutter only if the library has the camera's original,
+//! because a photo that Grandma sent is often the only picture of that day.
 
 use kinfolio_catalog::{Kind, PhotoFile};
 use kinfolio_core::services::Look;
@@ -8,10 +13,12 @@ use crate::copies::{Compare, Originals};
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{Shot, grouped};
 
-/// The first digital cameras took 320 by 240 pixels.
+/// A picture whose longer edge is below this size is an icon or a thumbnail. The first digital cameras took 320 by 240
+/// pixels, and their photos must not count as tiny.
 const TINY_BELOW_PX: u32 = 320;
 
-const SCREENSHOTS: [&str; 6] = [
+/// How the names of screenshots and screen recordings begin, in lower case.
+const SCREENSHOT_PREFIXES: [&str; 6] = [
     "screenshot",
     "screen shot",
     "bildschirmfoto",
@@ -19,7 +26,9 @@ const SCREENSHOTS: [&str; 6] = [
     "screen_recording",
     "rpreplay",
 ];
-const MESSENGERS: [&str; 6] = [
+/// How the names of files from messengers begin. A date or a number of at least four digits must follow, so
+/// `signal-hill.jpg` does not match.
+const MESSENGER_PREFIXES: [&str; 6] = [
     "whatsapp image",
     "whatsapp bild",
     "whatsapp video",
@@ -27,7 +36,8 @@ const MESSENGERS: [&str; 6] = [
     "received_",
     "signal-",
 ];
-const PAPERS: [&str; 6] = [
+/// How the names of photographed or scanned papers begin.
+const PAPER_PREFIXES: [&str; 6] = [
     "receipt",
     "invoice",
     "rechnung",
@@ -35,19 +45,22 @@ const PAPERS: [&str; 6] = [
     "camscanner",
     "office lens",
 ];
-const DOCUMENTS: [&str; 12] = [
+/// The file extensions of documents.
+const DOCUMENT_EXTENSIONS: [&str; 12] = [
     "pdf", "doc", "docx", "odt", "rtf", "txt", "xls", "xlsx", "ods", "ppt", "pptx", "html",
 ];
 
+/// Makes one proposal for each [`Reason`] that has any photos.
 pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
     let topic = Card::Clutter.topic("");
-    let open = shots
+    let candidates = shots
         .iter()
-        .filter(|shot| !shot.is_valued && !shot.has_parts && shot.answer(topic).is_none());
-    let mut groups = grouped(open.filter_map(|shot| Some((reason(shot)?, (*shot, Step::PutAway)))));
+        .filter(|shot| !shot.is_curated && !shot.has_parts && shot.answer(topic).is_none());
+    let mut groups =
+        grouped(candidates.filter_map(|shot| Some((reason(shot)?, (*shot, Step::PutAway)))));
     if let Some(received) = groups.get_mut(&Reason::Forwarded) {
         let originals = Originals::among(shots, received.iter().map(|(shot, _)| *shot));
-        received.retain(|(shot, _)| originals.has_that_of(shot, compare));
+        received.retain(|(shot, _)| originals.has_original_of(shot, compare));
     }
     groups.retain(|_, steps| !steps.is_empty());
     groups
@@ -56,17 +69,20 @@ pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
         .collect()
 }
 
-/// Whether a file is a screenshot, a document or a tiny picture, as far as its record tells.
+/// Whether a file is a screenshot, a document or a tiny picture, judged by its record alone. A photo from a messenger
+/// does not count here.
 pub fn is_clutter(photo: PhotoFile) -> bool {
     reason(&Shot::new(photo, false)).is_some_and(|reason| reason != Reason::Forwarded)
 }
 
+/// Why a shot would be clutter, or `None` for an ordinary photo. The first arm that matches decides.
 fn reason(shot: &Shot) -> Option<Reason> {
-    let (stem, ending) = shot.split_name();
-    let begins = |words: &[&str]| words.iter().any(|word| stem.starts_with(word));
+    let (stem, extension) = shot.split_name();
+    let starts_with_any = |words: &[&str]| words.iter().any(|word| stem.starts_with(word));
     // An iPhone numbers its screenshots like its photos, and saves nothing else as PNG.
-    let is_of_iphone =
-        ending == "png" && stem.len() == "img_0001".len() && shot.series().0 == "img_";
+    let is_iphone_png = extension == "png"
+        && stem.len() == "img_0001".len()
+        && shot.prefix_and_number().0 == "img_";
     let is_numbered = |word: &&str| {
         stem.strip_prefix(word).is_some_and(|rest| {
             rest.trim_start()
@@ -76,20 +92,28 @@ fn reason(shot: &Shot) -> Option<Reason> {
                 >= 4
         })
     };
-    let is_of_whatsapp = ["img-", "vid-"].iter().any(is_numbered)
+    // WhatsApp on Android uses names such as `IMG-20190805-WA0001`, to which a copy adds ` (1)`.
+    let is_from_whatsapp = ["img-", "vid-"].iter().any(is_numbered)
         && stem.split(['(', ' ']).next().is_some_and(|name| {
             name.trim_end_matches(|c: char| c.is_ascii_digit())
                 .ends_with("-wa")
         });
     match shot.kind {
-        Kind::File => DOCUMENTS.contains(&ending).then_some(Reason::Document),
-        _ if begins(&PAPERS) => Some(Reason::Document),
-        _ if shot.is_marked_as_screenshot || begins(&SCREENSHOTS) => Some(Reason::Screenshot),
+        Kind::File => DOCUMENT_EXTENSIONS
+            .contains(&extension)
+            .then_some(Reason::Document),
+        _ if starts_with_any(&PAPER_PREFIXES) => Some(Reason::Document),
+        _ if shot.is_marked_as_screenshot || starts_with_any(&SCREENSHOT_PREFIXES) => {
+            Some(Reason::Screenshot)
+        }
         Kind::Photo if shot.look == Some(Look::Document) => Some(Reason::Document),
+        // A camera can photograph a document, but none of the remaining kinds of clutter names a camera.
         _ if !shot.camera.is_empty() => None,
         Kind::Photo if shot.look == Some(Look::Screenshot) => Some(Reason::Screenshot),
-        _ if is_of_iphone && shot.position.is_none() => Some(Reason::Screenshot),
-        _ if is_of_whatsapp || MESSENGERS.iter().any(is_numbered) => Some(Reason::Forwarded),
+        _ if is_iphone_png && shot.position.is_none() => Some(Reason::Screenshot),
+        _ if is_from_whatsapp || MESSENGER_PREFIXES.iter().any(is_numbered) => {
+            Some(Reason::Forwarded)
+        }
         Kind::Photo if (1..TINY_BELOW_PX).contains(&shot.size.0.max(shot.size.1)) => {
             Some(Reason::Tiny)
         }

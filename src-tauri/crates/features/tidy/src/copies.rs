@@ -1,9 +1,14 @@
-//! Certain copies. Looking alike is not enough, because two shots from a tripod do, and so does a retouched photo.
+//! The card *copies*: proposes to trash files that are certainly copies of a better file.
 //!
-//! At the same size, only equal picture data is a copy. A smaller file must match its original scaled down, and its
-//! name, or the camera's time to the millisecond, must say that it was made from that.
+//! Looking alike is not enough, because two shots from a tripod look alike, and so does a retouched photo. Trashing one
+//! of those would lose a picture. A file is a copy in only two cases:
 //!
-//! A copy from a messenger has lost its name and time, so it is found as clutter and as a look-alike, and not here.
+//! - It has the same picture data as the original, such as `Grandma.jpg` and `IMG_0001.jpg` with different tags.
+//! - It is a clearly smaller JPEG whose preview matches the original's, such as `Mail/IMG_0001 small.jpg`. Its name, or
+//!   its capture time to the millisecond, must also point to that original.
+//!
+//! A copy from a messenger has lost its name and time, so it is not found here. The card *clutter* finds it with
+//! [`Originals`].
 
 use std::cmp::Reverse;
 
@@ -14,36 +19,45 @@ use crate::hashing::{HashMap, HashSet};
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{Shot, grouped};
 
-/// Bits in which the perceptual hash of a smaller copy may differ.
+/// The perceptual hashes of a smaller copy and its original differ in at most this many bits.
 const DISTANCE_MAX: u32 = 4;
 
-/// Most photos with one name or time that a file is compared with.
+/// A file is compared with at most this many originals for each clue, or for each part of its perceptual hash.
 const CANDIDATES_MAX: usize = 200;
 
-/// Most of those that only look alike whose previews are compared with it. A burst has several.
+/// A file from a messenger has its preview compared with at most this many similar originals. One would be too few,
+/// because all shots of a burst are similar.
 const COMPARED_MAX: usize = 3;
 
-/// What programs and people add to the name of a copy. `(1)` is not among them: some phones number bursts so.
+/// What programs and people add to the name of a copy. `(1)` is not among them, because some phones number the shots of
+/// a burst that way.
 const SUFFIXES: [&str; 7] = ["copy", "kopie", "small", "klein", "resized", "web", "mail"];
 
+/// A key by which a copy finds its possible originals.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Clue<'s> {
+    /// The file's name, as [`plain_name`] gives it.
     Name(&'s str),
-    Moment(i64),
+    /// The recorded capture time. It is used only if it has a fraction of a second, since a burst has several shots in
+    /// one second.
+    CaptureTime(i64),
+    /// The hash of the picture data.
     Picture(PictureHash),
 }
 
-/// Says whether the first photo shows the same as the second one scaled down, also in small areas.
+/// Takes a possible copy and an original. Returns whether their previews show the same, also in small areas.
 pub(crate) type Compare<'a> = &'a mut dyn FnMut(FileHash, FileHash) -> bool;
 
+/// Makes one proposal for each original that has copies.
 pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
     let topic = Card::Copies.topic("");
     let mut pictures: Vec<_> = shots
         .iter()
         .copied()
-        // Pictures of one colour have no likeness, and different ones can have equal data.
+        // Pictures of one colour have no perceptual hash, and different ones can have equal data.
         .filter(|shot| shot.likeness.is_some() && !shot.is_damaged)
         .collect();
+    // The best files come first, so each file is compared only with better files, and the best file is kept.
     pictures.sort_by_cached_key(|shot| {
         (
             Reverse((
@@ -60,64 +74,80 @@ pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
     let mut originals = HashMap::<Clue<'_>, Vec<&Shot>>::default();
     let mut found = Vec::new();
     for shot in pictures {
-        let exact = shot.recorded_ms.filter(|ms| ms % 1000 != 0);
-        let picture = shot.picture.as_ref().map(|one| Clue::Picture(one.hash));
-        let origin = [Clue::Name(plain_name(shot))]
+        let exact_ms = shot.recorded_ms.filter(|ms| ms % 1000 != 0);
+        let picture = shot
+            .picture
+            .as_ref()
+            .map(|picture| Clue::Picture(picture.hash));
+        let origin_clues = [Clue::Name(plain_name(shot))]
             .into_iter()
-            .chain(exact.map(Clue::Moment));
+            .chain(exact_ms.map(Clue::CaptureTime));
         let mut candidates = picture
             .into_iter()
-            .chain(origin.clone())
+            .chain(origin_clues.clone())
             .filter_map(|clue| originals.get(&clue))
             .flat_map(|all| all.iter().take(CANDIDATES_MAX));
         let is_copy = |original: &&&Shot| {
-            is_equal(shot, original) || is_smaller(shot, original) && compare(shot.id, original.id)
+            has_same_picture(shot, original)
+                || may_be_scaled_down(shot, original) && compare(shot.id, original.id)
         };
         match candidates.find(is_copy) {
             Some(original) if shot.answer(topic).is_none() => {
-                found.push(((original.ms(), original.id), shot));
+                found.push(((original.wall_ms(), original.id), shot));
             }
             None => {
-                // Scans and screenshots of different pages have the same names and look alike.
+                // The file is no copy, so it may be the original of a later file. Only a camera's photo can be found by
+                // name or time: scans and screenshots of different pages share names and look alike, and an enlargement
+                // must not replace the photo from which it was made.
                 let is_from_camera =
                     shot.kind == Kind::Photo && !shot.camera.is_empty() && !shot.is_enlarged;
-                for clue in picture.into_iter().chain(origin.filter(|_| is_from_camera)) {
+                for clue in picture
+                    .into_iter()
+                    .chain(origin_clues.filter(|_| is_from_camera))
+                {
                     originals.entry(clue).or_default().push(shot);
                 }
             }
+            // The file is a copy, but somebody has answered its proposal already.
             Some(_) => {}
         }
     }
-    let proposals = grouped(found).into_iter().map(|((_, kept), copies)| {
-        Proposal::new(
-            Card::Copies,
-            Reason::Copy,
-            copies[0].folder(),
-            copies.iter().map(|copy| (*copy, Step::MergeInto(kept))),
-        )
-    });
+    let proposals = grouped(found)
+        .into_iter()
+        .map(|((_, original_id), copies)| {
+            Proposal::new(
+                Card::Copies,
+                Reason::Copy,
+                copies[0].folder(),
+                copies
+                    .iter()
+                    .map(|copy| (*copy, Step::MergeInto(original_id))),
+            )
+        });
     proposals.collect()
 }
 
-/// The photos from cameras by the parts of their perceptual hashes. Hashes within [`DISTANCE_MAX`] share a part.
+/// An index of the photos from cameras, for finding the original of a file that has lost its name and time. It is
+/// sorted by the [`hash_parts`] of the photos.
 pub(crate) struct Originals<'s>(Vec<((u32, u64), &'s Shot)>);
 
 impl<'s> Originals<'s> {
-    /// Keeps only the parts that `copies` have.
+    /// Indexes the photos from cameras among `shots`. To stay small, the index has only the hash parts of `copies`.
     pub(crate) fn among<'c>(shots: &[&'s Shot], copies: impl Iterator<Item = &'c Shot>) -> Self {
-        let wanted = HashSet::from_iter(copies.flat_map(parts));
+        let wanted = HashSet::from_iter(copies.flat_map(hash_parts));
         let originals = shots
             .iter()
             .filter(|shot| shot.kind != Kind::Video && !shot.camera.is_empty() && !shot.is_damaged);
-        let parts = originals.flat_map(|shot| parts(shot).map(|part| (part, *shot)));
+        let parts = originals.flat_map(|shot| hash_parts(shot).map(|part| (part, *shot)));
         let mut parts = Vec::from_iter(parts.filter(|(part, _)| wanted.contains(part)));
         parts.sort_by_key(|(part, _)| *part);
         Self(parts)
     }
 
-    /// Whether one of them is the picture from which a file without its name and time was made.
-    pub(crate) fn has_that_of(&self, copy: &Shot, compare: Compare<'_>) -> bool {
-        let candidates = parts(copy).flat_map(|part| {
+    /// Whether the index has the photo from which `copy` was made. `copy` must be one of those given to
+    /// [`Originals::among`].
+    pub(crate) fn has_original_of(&self, copy: &Shot, compare: Compare<'_>) -> bool {
+        let candidates = hash_parts(copy).flat_map(|part| {
             let from = &self.0[self.0.partition_point(|(other, _)| *other < part)..];
             from.iter()
                 .take(CANDIDATES_MAX)
@@ -128,7 +158,7 @@ impl<'s> Originals<'s> {
             candidates
                 .filter(|original| looks_like(copy, original) && pixels(copy) <= pixels(original)),
         );
-        alike.sort_by_key(|original| (apart(copy, original), original.id));
+        alike.sort_by_key(|original| (hash_distance(copy, original), original.id));
         alike.dedup_by_key(|original| original.id);
         alike
             .iter()
@@ -137,20 +167,23 @@ impl<'s> Originals<'s> {
     }
 }
 
-fn parts(shot: &Shot) -> impl Iterator<Item = (u32, u64)> {
+/// Splits the perceptual hash into [`DISTANCE_MAX`] + 1 numbered parts of up to 13 bits. Two hashes that differ in at
+/// most `DISTANCE_MAX` bits have at least one equal part, so an exact lookup finds all similar photos.
+fn hash_parts(shot: &Shot) -> impl Iterator<Item = (u32, u64)> {
     let part = |hash: u64| (0..=DISTANCE_MAX).map(move |at| (at, (hash >> (13 * at)) & 0x1fff));
     shot.likeness.into_iter().flat_map(part)
 }
 
-fn apart(one: &Shot, other: &Shot) -> u32 {
+/// The number of bits in which two perceptual hashes differ, or `u32::MAX` if one is missing.
+fn hash_distance(one: &Shot, other: &Shot) -> u32 {
     let hashes = one.likeness.zip(other.likeness);
     hashes.map_or(u32::MAX, |(one, other)| distance(one, other))
 }
 
-/// Whether the hashes, the shapes and the colours say that a still picture may be another one in any size.
+/// Whether `copy` may be `original` at any size, judging by the perceptual hashes, the aspect ratios and the colours.
 fn looks_like(copy: &Shot, original: &Shot) -> bool {
     let ratio = |shot: &Shot| f64::from(shot.size.0) / f64::from(shot.size.1);
-    apart(copy, original) <= DISTANCE_MAX
+    hash_distance(copy, original) <= DISTANCE_MAX
         && copy.kind == Kind::Photo
         && (ratio(copy) / ratio(original) - 1.0).abs() < 0.02
         && have_same_colours(&copy.thumbhash, &original.thumbhash)
@@ -160,6 +193,7 @@ fn pixels(shot: &Shot) -> u64 {
     u64::from(shot.size.0) * u64::from(shot.size.1)
 }
 
+/// The file's name without its extension and without the marks of a copy: `img_1` for `IMG_1 - Copy.jpg`.
 fn plain_name(shot: &Shot) -> &str {
     let stem = shot.split_name().0;
     let stem = stem
@@ -169,7 +203,7 @@ fn plain_name(shot: &Shot) -> &str {
     shorter.map_or(stem, |stem| stem.trim_end_matches([' ', '-', '_']))
 }
 
-/// Whether nothing in the file of a copy says that it is another shot.
+/// Whether the capture time and the camera of `copy` match those of `original`, as far as `copy` records them.
 fn is_same_shot(copy: &Shot, original: &Shot) -> bool {
     let is_same_time = copy.recorded_ms.is_none_or(|ms| {
         // Some programs drop the fraction of the second.
@@ -180,22 +214,25 @@ fn is_same_shot(copy: &Shot, original: &Shot) -> bool {
     is_same_time && (copy.camera.is_empty() || copy.camera == original.camera)
 }
 
-/// Whether the original has all the picture data of the copy, however that is rotated.
-fn is_equal(copy: &Shot, original: &Shot) -> bool {
-    let Some((own, other)) = copy.picture.as_ref().zip(original.picture.as_ref()) else {
+/// Whether `original` has all the picture data of `copy`, whatever their orientations. Nothing may be lost with `copy`,
+/// so its colour profile and the video of a Live Photo count too.
+fn has_same_picture(copy: &Shot, original: &Shot) -> bool {
+    let Some((copy_picture, original_picture)) =
+        copy.picture.as_ref().zip(original.picture.as_ref())
+    else {
         return false;
     };
-    other.has_all_of(own)
-        && (own.profile == 0 || own.profile == other.profile)
+    original_picture.has_all_of(copy_picture)
+        && (copy_picture.profile == 0 || copy_picture.profile == original_picture.profile)
         && (original.has_parts || !copy.has_parts)
         && is_same_shot(copy, original)
 }
 
-/// Whether the records say that a file may be the original scaled down.
-fn is_smaller(copy: &Shot, original: &Shot) -> bool {
+/// Whether the records allow that `copy` is `original` scaled down. The caller still has to compare the previews.
+fn may_be_scaled_down(copy: &Shot, original: &Shot) -> bool {
     // Other formats can have several frames or pages.
     let is_plain = !copy.has_parts && matches!(copy.split_name().1, "jpg" | "jpeg");
-    // One that is only a little smaller was cropped or straightened.
+    // A file with more than two thirds of the pixels was probably cropped or straightened, and is worth keeping.
     is_plain
         && looks_like(copy, original)
         && is_same_shot(copy, original)
@@ -203,8 +240,10 @@ fn is_smaller(copy: &Shot, original: &Shot) -> bool {
         && copy.bytes < original.bytes
 }
 
-/// The perceptual hash ignores colour and brightness. A thumbhash begins with their means and contrasts.
+/// Whether two thumbhashes have about the same colours. The perceptual hash ignores colour and brightness, so it cannot
+/// tell a black-and-white version from its original.
 fn have_same_colours(one: &[u8], other: &[u8]) -> bool {
+    // A thumbhash begins with bit fields for the means and the contrasts of brightness and colour.
     let values = |hash: &[u8]| {
         let bits = u64::from_le_bytes(*hash.first_chunk()?);
         Some(

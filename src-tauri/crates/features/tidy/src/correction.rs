@@ -1,4 +1,9 @@
-//! A person corrects a proposed trip before accepting it: its first and last day, or that it goes on in another one.
+//! Applies a person's corrections to a proposed trip before it is accepted: another first or last day, or several
+//! proposals joined into one trip.
+//!
+//! For example, the trip to Crete is proposed from Monday on, because nobody took a photo with a position on Sunday.
+//! The person moves the first day to Sunday, and the proposal gains the photos that the trip's cameras took on that
+//! day.
 
 use std::ops::RangeInclusive;
 
@@ -8,7 +13,7 @@ use crate::hashing::{HashMap, HashSet};
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{DAY_MS, Shot};
 
-/// The days that a person has given to a trip. A missing one stays as it was proposed.
+/// The first and the last day that a person has chosen for a trip. `None` keeps the proposed day.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Days {
     /// Its first day.
@@ -17,11 +22,11 @@ pub struct Days {
     pub last: Option<WallTime>,
 }
 
-/// One proposal for all `parts`, with the title of the earliest. `None` if it has no photo on these days.
+/// Builds one proposal from the proposals `parts`, limited or extended to `days`. Returns `None` if no photo is left.
 ///
-/// It loses the photos from other days. On the days that no part had, it gets the photos of the travellers' cameras,
-/// wherever Kinfolio believes that those were: the person knows better. The photos of a parent who stayed at home are
-/// from another camera, and stay out.
+/// Photos from outside `days` are dropped. On days that no part covered, the proposal gains all photos from the camera
+/// models of the trip, wherever [`whereabouts`](crate::whereabouts) believes that they were, because the person knows
+/// better. The photos of a parent who stayed at home stay out if they are from another model.
 pub(crate) fn corrected(shots: &[Shot], parts: &[Proposal], days: Days) -> Option<Proposal> {
     let day_of = |time: WallTime| time.wall_ms.div_euclid(DAY_MS);
     let days_of = |part: &Proposal| {
@@ -44,17 +49,18 @@ pub(crate) fn corrected(shots: &[Shot], parts: &[Proposal], days: Days) -> Optio
     let members = shots.iter().filter(|shot| steps.contains_key(&shot.id));
     let cameras: HashSet<_> = members.map(|shot| &shot.camera).collect();
     let step_for = |shot: &Shot| {
-        let is_on_its_days = (first..=last).contains(&shot.day());
+        let is_within_days = (first..=last).contains(&shot.day());
         if let Some(step) = steps.get(&shot.id) {
-            return (is_on_its_days || !shot.is_known_to(Precision::Day)).then_some(*step);
+            // A photo whose day is unknown cannot be shown to lie outside the days, so it stays.
+            return (is_within_days || !shot.is_dated_to(Precision::Day)).then_some(*step);
         }
-        let is_new_day = is_on_its_days && !proposed.iter().any(|days| days.contains(&shot.day()));
-        let is_of_travellers = || shot.is_from_camera() && cameras.contains(&shot.camera);
+        let is_new_day = is_within_days && !proposed.iter().any(|days| days.contains(&shot.day()));
+        let is_from_trip_camera = || shot.is_from_camera() && cameras.contains(&shot.camera);
         let is_shown = shot.is_media() && !shot.is_archived && !shot.is_from_guest;
-        (is_new_day && is_shown && shot.is_known_to(Precision::Day) && is_of_travellers())
+        (is_new_day && is_shown && shot.is_dated_to(Precision::Day) && is_from_trip_camera())
             .then_some(Step::Album(None))
     };
-    // An album that exists keeps its name.
+    // The title comes from a part whose album exists already, or else from the earliest part.
     let main = parts
         .iter()
         .min_by_key(|part| (part.reason != Reason::ExistingAlbum, part.period))?;
@@ -62,5 +68,5 @@ pub(crate) fn corrected(shots: &[Shot], parts: &[Proposal], days: Days) -> Optio
         .iter()
         .filter_map(|shot| Some((shot, step_for(shot)?)));
     Some(Proposal::new(Card::Trips, main.reason, &main.title, steps))
-        .filter(|one| !one.steps.is_empty())
+        .filter(|proposal| !proposal.steps.is_empty())
 }

@@ -1,5 +1,8 @@
-//! Hash tables with a fast hash. Each card looks every photo up several times, and the standard hash took a sixth of
-//! all the time.
+//! The `HashMap` and `HashSet` of this crate, which use a faster hash function than the standard ones. Each card looks
+//! up every photo several times, so the standard hash would take about a sixth of the total time.
+//!
+//! The order of iteration is random, and must not affect a proposal. Where the order matters, use
+//! [`grouped`](crate::shot::grouped).
 
 use foldhash::fast::RandomState;
 

@@ -1,4 +1,8 @@
-//! Positions that have lost their letters for south and west, as some drones and programs write them.
+//! Proposes to correct positions whose files lack the letters for south or west, as some drones and programs write
+//! them.
+//!
+//! A drone's photo of Sydney at 33.9° S then appears at 33.9° N, in the Pacific off Japan. If a phone took a photo in
+//! Sydney within the same hour, the mirrored position is proposed on the card *places*.
 
 use kinfolio_catalog::Position;
 use kinfolio_search::homes::km;
@@ -7,18 +11,19 @@ use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{DAY_MS, HOUR_MS, Shot, grouped};
 use crate::whereabouts::{Fix, fixes_during};
 
-/// The photos within this time say where the family was.
-const WITHIN_MS: u64 = HOUR_MS.unsigned_abs();
+/// Photos whose wall times are within this time of the suspect photo show where the family was.
+const SAME_HOUR_MS: u64 = HOUR_MS.unsigned_abs();
 
-/// A position within this distance of one of them fits.
+/// A position is plausible if one of those photos was taken within this distance.
 const NEAR_KM: f64 = 50.0;
 
+/// Makes one proposal for each camera. `fixes` must be sorted by instant.
 pub(crate) fn propose(fixes: &[Fix<'_>]) -> Vec<Proposal> {
     let topic = Card::Places.topic("");
-    let open = fixes
+    let suspects = fixes
         .iter()
         .filter(|fix| fix.shot.lacks_hemisphere && fix.shot.answer(topic).is_none());
-    let moved = open.filter_map(|fix| {
+    let moved = suspects.filter_map(|fix| {
         Some((
             fix.shot.camera.as_str(),
             (fix.shot, Step::Move(mirrored(fix, fixes)?)),
@@ -30,21 +35,27 @@ pub(crate) fn propose(fixes: &[Fix<'_>]) -> Vec<Proposal> {
         .collect()
 }
 
-/// The position in another hemisphere, if only that is near the other photos of the same hour.
-fn mirrored(own: &Fix<'_>, fixes: &[Fix<'_>]) -> Option<Position> {
-    // Its own instant may be wrong too, because its position has given it its time zone.
-    let is_then =
-        |shot: &Shot| !shot.lacks_hemisphere && shot.ms().abs_diff(own.shot.ms()) <= WITHIN_MS;
-    let around = fixes_during(fixes, own.shot.ms() - DAY_MS..own.shot.ms() + DAY_MS);
-    let fits = |position: &Position| {
+/// The position of `suspect` mirrored into another hemisphere, if the mirrored position is plausible and the recorded
+/// one is not.
+fn mirrored(suspect: &Fix<'_>, fixes: &[Fix<'_>]) -> Option<Position> {
+    // Compare wall times. The instant of `suspect` may be wrong, because its time zone came from its position.
+    let is_same_hour = |shot: &Shot| {
+        !shot.lacks_hemisphere && shot.wall_ms().abs_diff(suspect.shot.wall_ms()) <= SAME_HOUR_MS
+    };
+    let around = fixes_during(
+        fixes,
+        suspect.shot.wall_ms() - DAY_MS..suspect.shot.wall_ms() + DAY_MS,
+    );
+    let is_plausible = |position: &Position| {
         around
             .iter()
-            .any(|fix| is_then(fix.shot) && km(fix.position, *position) <= NEAR_KM)
+            .any(|fix| is_same_hour(fix.shot) && km(fix.position, *position) <= NEAR_KM)
     };
-    let Position { lat, lon } = own.position;
-    let others = [(-lat, lon), (lat, -lon), (-lat, -lon)].map(|(lat, lon)| Position { lat, lon });
-    others
+    let Position { lat, lon } = suspect.position;
+    let mirror_images =
+        [(-lat, lon), (lat, -lon), (-lat, -lon)].map(|(lat, lon)| Position { lat, lon });
+    mirror_images
         .into_iter()
-        .find(fits)
-        .filter(|_| !fits(&own.position))
+        .find(is_plausible)
+        .filter(|_| !is_plausible(&suspect.position))
 }

@@ -1,23 +1,36 @@
-//! Proposes how to sort a library: albums, dates, places, copies and clutter. It changes nothing.
+//! Computes the proposals of the page *Tidy up*: which copies and clutter to put away, which dates and places to
+//! correct, and which albums to make. This crate changes nothing. `library/tidy.rs` writes the edits once a person
+//! accepts a proposal. The crate also chooses [`highlights`] and the top shots of [`stacks`].
 //!
-//! Each card is a function of the [`Shot`]s, which are kept in memory and follow the catalogue. They are sorted first,
-//! so all devices come to the same proposals. Hidden and trashed photos take no part.
+//! Its modules share these terms:
 //!
-//! [`doubts`] first sets aside the dates that cannot be trusted. From the others, [`whereabouts`] works out when and
-//! where the family was, and the cards about clocks, places and trips ask that.
+//! - A [`Shot`] is one photo, reduced to the facts that the rules need. Hidden and trashed photos have no shot.
+//! - A [`Card`] is one kind of [`Proposal`], and one step on the page. Most cards have a module with a function
+//!   `propose`.
+//! - *Wall time* (`wall_ms`) is what a clock showed, in some time zone. An *instant* (`unix_ms`) is in UTC.
+//! - A *fix* is a photo with a position and a date, as in "GPS fix".
+//! - A *moment* is a group of photos that were taken in quick succession.
+//! - A *run* is a group of consecutive photos from one camera.
+//! - A *camera* is a camera model, so two phones of the same model count as one camera unless a rule says otherwise.
 //!
-//! Devices differ in their proposals only while one lacks the original of a GPX track, or the previews that show a file
-//! to be a smaller or forwarded copy. Previews are compared again after each start. The shots stay in memory once the
-//! page *Tidy up* or *Folders* was opened.
+//! The order of the rules matters. [`doubts`] first sets aside the dates that cannot be trusted. From the other photos,
+//! [`whereabouts`] works out when the family was where, and the cards about clocks, places and trips build on that.
+//!
+//! The shots are sorted before any rule runs, so that all devices compute the same proposals. Two PCs that accept the
+//! trip to Crete then make one album, and not two. Devices differ only while one lacks the original of a GPX track, the
+//! previews that show a file to be a copy, or findings of recognition.
+//!
+//! Nothing is stored on disk. The shots are read when they are first needed, then stay in memory and follow the
+//! catalogue.
 
 mod albums;
+mod camera_kinds;
 mod captions;
 mod clocks;
 mod clutter;
 mod copies;
 mod correction;
 mod dates;
-mod devices;
 mod doubts;
 mod events;
 mod folders;
@@ -62,10 +75,10 @@ use shot::Shot;
 use tracks::Track;
 use whereabouts::Whereabouts;
 
-/// Records that are in memory at a time.
+/// How many records are read from the catalogue at a time, which limits the memory that they take.
 const PHOTOS_PER_STEP: usize = 2_000;
 
-/// The proposals of an open library; clones share them.
+/// The handle of this feature in an open library. Clones share the cached shots and proposals.
 #[derive(Clone, derive_more::Deref)]
 pub struct Tidy {
     #[deref]
@@ -75,29 +88,34 @@ pub struct Tidy {
     previews: Previews,
 }
 
+/// The input of the rules, and the cached results.
 #[derive(Default)]
 struct State {
+    /// How far `shots` and `tracks` have followed the catalogue.
     position: Position,
-    /// In the order of time. The cards go through them in that order, which is far faster if memory has it too.
+    /// Sorted by [`Shot::sort_key`]. The rules read the shots in this order, which is far faster if they lie in memory
+    /// in this order too.
     shots: Vec<Shot>,
-    /// The GPX files. `None` until the original is on this device.
+    /// The tracks in each GPX file. The value is `None` until the file's original is on this device.
     tracks: BTreeMap<FileHash, Option<Vec<Track>>>,
     birthdays: Vec<(String, Date)>,
-    /// Whether all devices know the areas that trips give to photos.
-    knows_areas: bool,
-    /// Whether they can join a photo with an edited version of it.
-    knows_edits: bool,
+    /// Whether the household's feature level allows a trip to give its region or country to photos.
+    supports_trip_areas: bool,
+    /// Whether the household's feature level allows joining a photo with an edited version, as [`Card::Twins`] does.
+    supports_edited_versions: bool,
+    /// The photos that recognition takes for documents or screenshots.
     looks: BTreeMap<FileHash, Look>,
-    /// The verdicts about twins. They take as long as the next ones.
-    judged: HashMap<(FileHash, FileHash), Option<PictureEdit>>,
-    /// Whether a smaller photo matches a larger one. Comparing takes long, and the result never changes.
-    compared: HashMap<(FileHash, FileHash), bool>,
-    /// `None` after any of the above has changed.
+    /// The final results of [`twins::judge`], by earlier and later photo. They are cached, because aligning two
+    /// previews is slow.
+    twin_verdicts: HashMap<(FileHash, FileHash), Option<PictureEdit>>,
+    /// The results of [`compare_previews`], by copy and original. Comparing is slow, and the result never changes.
+    copy_verdicts: HashMap<(FileHash, FileHash), bool>,
+    /// The cached result of [`Tidy::proposals`]. A change of the rules' input resets it to `None`.
     proposals: Option<Arc<Vec<Proposal>>>,
 }
 
 impl Tidy {
-    /// Nothing is read until somebody asks.
+    /// Creates the handle. The catalogue is not read until a method needs the shots.
     pub fn new(core: &Core, findings: Arc<dyn Findings>, previews: Previews) -> Self {
         Self {
             core: core.showing_hidden(false),
@@ -107,7 +125,7 @@ impl Tidy {
         }
     }
 
-    /// What the previews show.
+    /// The cache of what previews show about their photos, such as blur.
     pub fn previews(&self) -> &Previews {
         &self.previews
     }
@@ -117,7 +135,7 @@ impl Tidy {
         &*self.findings
     }
 
-    /// The proposals of [`Card::Stacks`].
+    /// The proposals of [`Card::Stacks`], which [`Tidy::proposals`] leaves out. They are computed on each call.
     ///
     /// # Errors
     /// The catalogue cannot be read.
@@ -127,14 +145,14 @@ impl Tidy {
             .await
     }
 
-    /// The photos of each stack that is no time-lapse. Documents are still among them, because no preview is looked at.
+    /// The photos of each stack that is not a time-lapse. This reads no previews, so stacks of documents are included.
     ///
     /// # Errors
     /// The catalogue cannot be read.
     pub async fn stacked(&self) -> Result<Vec<Vec<FileHash>>> {
         self.with_state(|state| {
             let ids = |stack: Vec<usize>| stack.into_iter().map(|at| state.shots[at].id).collect();
-            stacks::unchecked(&state.shots)
+            stacks::candidate_series(&state.shots)
                 .into_iter()
                 .map(ids)
                 .collect()
@@ -142,7 +160,7 @@ impl Tidy {
         .await
     }
 
-    /// All proposals, card by card.
+    /// The proposals of all cards except [`Card::Stacks`], card by card. They are cached until their input changes.
     ///
     /// # Errors
     /// The catalogue cannot be read.
@@ -150,23 +168,24 @@ impl Tidy {
         let core = self.core.clone();
         self.with_state(move |state| {
             let mut compare = |copy, original| {
-                let known = state.compared.get(&(copy, original)).copied();
+                // `compare_previews` gives `None` while a preview is missing. That result is not cached.
+                let known = state.copy_verdicts.get(&(copy, original)).copied();
                 let result = known.or_else(|| compare_previews(&core, &copy, &original));
                 state
-                    .compared
+                    .copy_verdicts
                     .extend(result.map(|is_copy| ((copy, original), is_copy)));
                 result == Some(true)
             };
             let view = core.view();
             let mut judge = |earlier, later| {
                 state
-                    .judged
+                    .twin_verdicts
                     .get(&(earlier, later))
                     .copied()
                     .unwrap_or_else(|| {
                         let (edit, is_final) = twins::judge(&core, &view, earlier, later);
                         state
-                            .judged
+                            .twin_verdicts
                             .extend(is_final.then_some(((earlier, later), edit)));
                         edit
                     })
@@ -176,11 +195,12 @@ impl Tidy {
                 let context = Context {
                     tracks: &tracks,
                     birthdays: &state.birthdays,
-                    knows_areas: state.knows_areas,
+                    supports_trip_areas: state.supports_trip_areas,
                 };
                 let mut all = propose(state.shots.iter().collect(), context, &mut compare);
-                if state.knows_edits {
-                    let copies = all.partition_point(|one| one.card == Card::Copies);
+                if state.supports_edited_versions {
+                    // The proposals for copies come first in `all`, and those for twins go right after them.
+                    let copies = all.partition_point(|proposal| proposal.card == Card::Copies);
                     let twins = twins::propose(&state.shots, &all[..copies], &mut judge);
                     all.splice(copies..copies, twins);
                 }
@@ -191,7 +211,8 @@ impl Tidy {
         .await
     }
 
-    /// Proposals of the card for trips as one, with other days. `None` if no photo is left.
+    /// Joins proposed trips into one proposal, with the first and last day that a person has chosen. Returns `None` if
+    /// no photo is left on these days.
     ///
     /// # Errors
     /// The catalogue cannot be read.
@@ -200,25 +221,26 @@ impl Tidy {
             .await
     }
 
-    /// The folders directly in one, by name. Those that were imported are in the empty path.
+    /// The direct subfolders of `path`, sorted by name. The empty path gives the top-level imported folders.
     ///
     /// # Errors
     /// The catalogue cannot be read.
     pub async fn folders(&self, path: String) -> Result<Vec<Folder>> {
-        self.with_state(move |state| folders::within(state.shots.iter(), &path))
+        self.with_state(move |state| folders::subfolders(state.shots.iter(), &path))
             .await
     }
 
+    /// Brings the [`State`] up to date, and then runs `read` on a thread that may block.
     async fn with_state<T: Send + 'static>(
         &self,
         read: impl FnOnce(&mut State) -> T + Send + 'static,
     ) -> Result<T> {
-        let here = self.clone();
+        let tidy = self.clone();
         self.tasks()
             .blocking(move || {
-                let mut state = here.state.lock();
-                state.follow(&here, &here.view())?;
-                state.note_looks(here.findings.looks()?);
+                let mut state = tidy.state.lock();
+                state.catch_up(&tidy, &tidy.view())?;
+                state.update_looks(tidy.findings.looks()?);
                 Ok(read(&mut state))
             })
             .await
@@ -226,7 +248,8 @@ impl Tidy {
 }
 
 impl State {
-    fn note_looks(&mut self, looks: BTreeMap<FileHash, Look>) {
+    /// Copies the latest findings about documents and screenshots into the shots.
+    fn update_looks(&mut self, looks: BTreeMap<FileHash, Look>) {
         if looks == self.looks {
             return;
         }
@@ -239,19 +262,22 @@ impl State {
         self.looks = looks;
     }
 
-    fn follow(&mut self, core: &Core, view: &View) -> Result<()> {
+    /// Applies what has changed since the last call: photos, GPX files, birthdays and the feature level.
+    fn catch_up(&mut self, core: &Core, view: &View) -> Result<()> {
         let changed = self.position.changes(core, view)?;
         if changed.is_all {
+            // All photos are read again. The cached comparisons stay valid, because a file never changes.
             *self = Self {
-                compared: std::mem::take(&mut self.compared),
-                judged: std::mem::take(&mut self.judged),
+                copy_verdicts: std::mem::take(&mut self.copy_verdicts),
+                twin_verdicts: std::mem::take(&mut self.twin_verdicts),
                 ..Self::default()
             };
         }
         if !changed.files.is_empty() {
-            self.read_again(view, changed.files)?;
+            self.reload_files(view, changed.files)?;
         }
         self.position = changed.next;
+        // The original of a GPX file can arrive long after its record, so each call tries the missing files again.
         for (id, tracks) in self
             .tracks
             .iter_mut()
@@ -270,22 +296,26 @@ impl State {
             (self.birthdays, self.proposals) = (birthdays, None);
         }
         let level = view.snapshot().levels()?.level();
-        let knows = (
+        let supported = (
             level >= FeatureLevel::TRIP_AREAS,
             level >= FeatureLevel::EDITED_VERSIONS,
         );
-        if knows != (self.knows_areas, self.knows_edits) {
-            ((self.knows_areas, self.knows_edits), self.proposals) = (knows, None);
+        if supported != (self.supports_trip_areas, self.supports_edited_versions) {
+            (
+                (self.supports_trip_areas, self.supports_edited_versions),
+                self.proposals,
+            ) = (supported, None);
         }
         Ok(())
     }
 
-    fn read_again(&mut self, view: &View, mut ids: Vec<FileHash>) -> Result<()> {
+    /// Replaces the shots and tracks of the files `ids` with what the catalogue has now.
+    fn reload_files(&mut self, view: &View, mut ids: Vec<FileHash>) -> Result<()> {
         // A file with decided and pending changes is listed twice.
         let mut changed = HashSet::default();
         ids.retain(|id| changed.insert(*id));
         let (first, second) = ids.split_at(ids.len() / 2);
-        let (first, second) = in_parallel(|| read(view, first), || read(view, second));
+        let (first, second) = in_parallel(|| read_shots(view, first), || read_shots(view, second));
         let ((shots, tracks), (more_shots, more_tracks)) = (first?, second?);
 
         self.tracks.retain(|id, _| !changed.contains(id));
@@ -293,20 +323,21 @@ impl State {
             .extend(tracks.into_iter().chain(more_tracks).map(|id| (id, None)));
         self.shots.retain(|shot| !changed.contains(&shot.id));
         let mut new = Vec::from_iter(shots.iter().chain(&more_shots));
-        new.sort_by_cached_key(|shot| shot.order());
-        // Cloning puts their texts in that order too.
+        new.sort_by_cached_key(|shot| shot.sort_key());
+        // Cloning in sorted order also allocates the shots' strings in that order, which speeds up the rules.
         self.shots.extend(new.into_iter().map(|shot| Shot {
             look: self.looks.get(&shot.id).copied(),
             ..shot.clone()
         }));
-        self.shots.sort_by_key(Shot::order);
+        self.shots.sort_by_key(Shot::sort_key);
         self.proposals = None;
         Ok(())
     }
 }
 
-/// The shots among some files, and which of the files are tracks.
-fn read(view: &View, ids: &[FileHash]) -> Result<(Vec<Shot>, Vec<FileHash>)> {
+/// Returns the shots of the files `ids`, and the ids of the GPX files among them. Trashed and purged files, earlier
+/// versions and parts of other photos get no shot.
+fn read_shots(view: &View, ids: &[FileHash]) -> Result<(Vec<Shot>, Vec<FileHash>)> {
     let (mut shots, mut tracks) = (Vec::with_capacity(ids.len()), Vec::new());
     for ids in ids.chunks(PHOTOS_PER_STEP) {
         let photos = view.photos(ids)?.into_iter();
@@ -323,8 +354,8 @@ fn read(view: &View, ids: &[FileHash]) -> Result<(Vec<Shot>, Vec<FileHash>)> {
     Ok((shots, tracks))
 }
 
-/// Whether a photo shows the same as a larger one, also in small areas. `None` while a preview is missing on this
-/// device.
+/// Whether the preview of `copy` shows the same as that of `original`, also in small areas, so that a retouched photo
+/// does not pass. Returns `None` while either preview is missing on this device.
 pub fn compare_previews(core: &Core, copy: &FileHash, original: &FileHash) -> Option<bool> {
     let preview = |id| core.stores().previews.get(id, PreviewSize::Large).ok()?;
     is_scaled_copy(&preview(copy)?, &preview(original)?)
@@ -335,16 +366,21 @@ pub fn compare_previews(core: &Core, copy: &FileHash, original: &FileHash) -> Op
 struct Context<'a> {
     tracks: &'a [&'a Track],
     birthdays: &'a [(String, Date)],
-    knows_areas: bool,
+    supports_trip_areas: bool,
 }
 
-/// Each card leaves out the photos that an earlier one would put away, or whose time it doubts.
+/// Runs the rules of all cards except twins and stacks, and returns the proposals in the order of the page.
+///
+/// Each card leaves out the photos that an earlier card would put away, so a duplicate is not also proposed for an
+/// album. Photos with doubted dates are left out wherever dates are evidence. Otherwise a camera whose clock was reset
+/// would produce an event on 1 January 2000.
 fn propose(
     mut shots: Vec<&Shot>,
     context: Context<'_>,
     compare: copies::Compare<'_>,
 ) -> Vec<Proposal> {
-    shots.sort_by_key(|shot| shot.order());
+    shots.sort_by_key(|shot| shot.sort_key());
+    // An album's size includes its archived photos and those from guests, so count before removing them.
     let albums = albums::Albums::of(&shots);
     shots.retain(|shot| !shot.is_archived && !shot.is_from_guest);
     let ids_of =
@@ -368,7 +404,7 @@ fn propose(
     );
     let ((wrong_dates, from_folders, captions), whereabouts) = in_parallel(
         || {
-            let wrong_dates = clocks::of_doubts(doubts, &trusted, &evidence);
+            let wrong_dates = clocks::propose_for_doubts(doubts, &trusted, &evidence);
             (
                 wrong_dates,
                 folders::propose(&shots, &doubted, &albums),
@@ -380,13 +416,13 @@ fn propose(
     let ([zones, dates, places], events) = in_parallel(
         || {
             [
-                clocks::of_zones(&trusted, &whereabouts),
+                clocks::propose_for_zones(&trusted, &whereabouts),
                 dates::propose(&trusted),
                 places::propose(&trusted, context.tracks, &whereabouts),
             ]
         },
         || {
-            let trips = trips::groups(&trusted, &whereabouts, context.knows_areas);
+            let trips = trips::groups(&trusted, &whereabouts, context.supports_trip_areas);
             let filed = ids_of(&from_folders);
             events::propose(
                 &trusted,
@@ -412,13 +448,14 @@ fn propose(
     cards.into_iter().flatten().collect()
 }
 
-fn in_parallel<A: Send, B>(one: impl FnOnce() -> A + Send, other: impl FnOnce() -> B) -> (A, B) {
+/// Runs two closures on two threads, and returns both results. A panic in either closure reaches the caller.
+fn in_parallel<A: Send, B>(first: impl FnOnce() -> A + Send, second: impl FnOnce() -> B) -> (A, B) {
     std::thread::scope(|scope| {
-        let one = scope.spawn(one);
-        let other = other();
+        let first = scope.spawn(first);
+        let second = second();
         (
-            one.join().unwrap_or_else(|panic| resume_unwind(panic)),
-            other,
+            first.join().unwrap_or_else(|panic| resume_unwind(panic)),
+            second,
         )
     })
 }

@@ -1,11 +1,19 @@
-//! A proposal: what would happen to which photos, and why.
+//! The result of the rules. A [`Proposal`] says what would happen to which photos ([`Step`]), and why ([`Reason`]).
+//!
+//! Proposals are not stored. The app names a proposal by its `id`, which is a hash of its effect. If an import adds
+//! photos to a proposed album while a person is looking at it, the id changes. `library/tidy.rs` then refuses the
+//! answer, instead of changing photos that the person has not seen.
+//!
+//! Answers are stored in the ledger, on each photo, under the proposal's `topic`. That is why a dismissed proposal does
+//! not come back on any device.
 
 use kinfolio_catalog::{FileHash, Guess, PictureEdit, Position, Precision, WallTime};
 use sha2::{Digest, Sha256};
 
 use crate::shot::Shot;
 
-/// A kind of proposal. The numbers are part of the topics in the ledger, and must never change.
+/// A kind of proposal, and one step of the page *Tidy up*. The numbers are hashed into the topics in the ledger, and
+/// must never change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Card {
     /// Certain copies go to the trash.
@@ -32,13 +40,15 @@ pub enum Card {
 }
 
 impl Card {
-    /// The number under which photos remember an answer. A photo can be asked about each `subject` once.
+    /// The key under which a photo remembers the answer to a proposal of this card. A photo is asked once for each
+    /// `subject`. Only [`Card::Folders`] has subjects, the names of albums, because a photo can be in several folders.
+    /// The other cards pass an empty subject.
     pub fn topic(self, subject: &str) -> u64 {
-        short(Sha256::new_with_prefix([self as u8]).chain_update(subject))
+        first_64_bits(Sha256::new_with_prefix([self as u8]).chain_update(subject))
     }
 }
 
-/// Why something is proposed.
+/// Why something is proposed. "They" are the photos of the proposal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Reason {
     /// They are copies of a better photo.
@@ -53,7 +63,7 @@ pub enum Reason {
     Forwarded,
     /// The camera's clock had lost its setting.
     ClockReset,
-    /// The camera's clock was away from those of the phones.
+    /// The camera's clock differed from the clocks of the family's other cameras, or from the local time.
     ClockOff,
     /// The name of a folder has the date.
     FolderName,
@@ -61,13 +71,13 @@ pub enum Reason {
     Neighbours,
     /// A GPX track has the place.
     Track,
-    /// Nothing tells their date.
+    /// There is no evidence for their date, so a person is asked.
     Undated,
     /// They make a new album.
     NewAlbum,
     /// An album has the other photos of their folder, trip or event.
     ExistingAlbum,
-    /// Their date is from years before all other photos of their camera.
+    /// Their date is years before the dates of all other photos from their camera.
     BeforeCamera,
     /// Their date does not fit the numbers of their files.
     OutOfOrder,
@@ -83,9 +93,9 @@ pub enum Reason {
     TripArea,
     /// Their camera has written their caption.
     CameraText,
-    /// It has the name and folder of an earlier photo, and may be the same shot.
+    /// The photo has the name and folder of an earlier photo, and may be the same shot.
     SavedOver,
-    /// Their files do not say north or south, or east or west, and other photos of that hour are in the other half.
+    /// Their files do not say north or south, or east or west, and other photos of that hour are in another hemisphere.
     Hemisphere,
     /// They are further shots of one moment.
     SameMoment,
@@ -94,21 +104,21 @@ pub enum Reason {
 /// What accepting does to one photo.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Step {
-    /// It is merged into this photo, and goes to the trash.
+    /// The photo goes to the trash, and the given photo takes over its details.
     MergeInto(FileHash),
-    /// It becomes a later version of this photo, and is shown for it.
+    /// The photo becomes a later version of the given photo, and is shown in its place.
     JoinTo(FileHash, PictureEdit),
-    /// It goes to the archive or the trash.
+    /// The photo goes to the archive or the trash, as the person chooses.
     PutAway,
-    /// It gets this time.
+    /// The photo gets this capture time.
     Date(Guess<WallTime>),
-    /// It gets this position.
+    /// The photo has no position, and gets this one.
     Place(Guess<Position>),
-    /// This position replaces the one in its file.
+    /// This position replaces the one in the photo's file.
     Move(Position),
-    /// It is added to the album that the title names, and may get the region or country of its trip.
+    /// The photo is added to the album named by [`Proposal::title`], and may get the region or country of its trip.
     Album(Option<Guess<Position>>),
-    /// It loses its caption, which is the title.
+    /// The photo loses its caption. [`Proposal::title`] has the caption's text.
     RemoveCaption,
     /// Only a person can tell its date. The proposal can be dismissed, but not accepted.
     Ask,
@@ -117,11 +127,11 @@ pub enum Step {
 /// Something that can be accepted or dismissed as a whole.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Proposal {
-    /// A hash of all that it would do.
+    /// A hash of the card, the title and the steps. It changes when the proposal's effect does.
     pub id: u64,
     /// Its card.
     pub card: Card,
-    /// The topic of the answer.
+    /// The key under which its photos remember the answer. See [`Card::topic`].
     pub topic: u64,
     /// Why it is made.
     pub reason: Reason,
@@ -129,7 +139,7 @@ pub struct Proposal {
     pub title: String,
     /// Its photos, at least one. The steps are all of one kind.
     pub steps: Vec<(FileHash, Step)>,
-    /// The earliest and the latest capture time afterwards, of those that are known.
+    /// The earliest and the latest capture time that its photos have once it is accepted. Undated photos do not count.
     pub period: Option<(WallTime, WallTime)>,
     /// By how much a clock is corrected, in milliseconds.
     pub shift_ms: Option<i64>,
@@ -138,6 +148,7 @@ pub struct Proposal {
 }
 
 impl Proposal {
+    /// Builds a proposal with the card's default topic, and computes its id, period and size from the steps.
     pub(crate) fn new<'s>(
         card: Card,
         reason: Reason,
@@ -173,7 +184,7 @@ impl Proposal {
         }
         times.sort_by_key(|time| time.wall_ms);
         Self {
-            id: short(hash),
+            id: first_64_bits(hash),
             card,
             topic: card.topic(""),
             reason,
@@ -190,20 +201,22 @@ impl Proposal {
         self.steps.iter().map(|(id, _)| *id)
     }
 
-    /// `false` if it only asks for a date.
+    /// Whether accepting would do anything. A proposal that only asks for a date can only be dismissed.
     pub fn can_be_accepted(&self) -> bool {
         !matches!(self.steps.first(), Some((_, Step::Ask)))
     }
 }
 
-/// A hash of several proposals, which shows whether they are still those that somebody has seen.
+/// A hash of the ids of several proposals. The app sends it back with the answer to a whole card, which shows whether
+/// the card still has the proposals that the person has seen.
 pub fn version<'p>(proposals: impl IntoIterator<Item = &'p Proposal>) -> u64 {
-    short(proposals.into_iter().fold(Sha256::new(), |hash, proposal| {
+    first_64_bits(proposals.into_iter().fold(Sha256::new(), |hash, proposal| {
         hash.chain_update(proposal.id.to_be_bytes())
     }))
 }
 
-fn short(hash: Sha256) -> u64 {
+/// The first 64 bits of a hash.
+fn first_64_bits(hash: Sha256) -> u64 {
     let hash = hash.finalize();
     u64::from_be_bytes(std::array::from_fn(|at| hash[at]))
 }

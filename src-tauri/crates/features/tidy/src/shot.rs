@@ -1,4 +1,7 @@
-//! What the proposals need to know about a photo.
+//! [`Shot`], the summary of a photo that all rules of this crate work on, and helpers for lists of shots.
+//!
+//! The shots of the whole library stay in memory, so a shot holds the conclusions that the rules need, such as where a
+//! date comes from, instead of the photo's whole record with its EXIF tags.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -13,7 +16,7 @@ use kinfolio_core::services::Look;
 use kinfolio_environment::now_ms;
 use kinfolio_formats::folder_name;
 
-use crate::devices::{self, Device};
+use crate::camera_kinds::{self, CameraKind};
 use crate::liking::liking;
 
 pub(crate) const MINUTE_MS: i64 = 60_000;
@@ -21,88 +24,104 @@ pub(crate) const HOUR_MS: i64 = 60 * MINUTE_MS;
 pub(crate) const DAY_MS: i64 = 24 * HOUR_MS;
 pub(crate) const YEAR_MS: i64 = 365 * DAY_MS;
 
-/// Numbers of files that are further apart are not known to be from one sequence.
+/// Two files whose numbers differ by more than this, such as `IMG_0012` and `IMG_0900`, are not assumed to come from
+/// one counter.
 const SEQUENCE_GAP_MAX: u64 = 200;
 
-/// Where the time of a photo comes from.
+/// Where the capture time of a photo comes from, which says how far the rules can trust it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Dating {
-    /// Only from its file's time.
+    /// The photo has no date. Its time is only the modification time of its file.
     Unknown,
-    /// From a folder, its neighbours or a later change of the file. Nothing is concluded from it.
+    /// The time is estimated from a folder's name, neighbouring photos or a later change of the file. The rules do not
+    /// use it as evidence.
     Estimated,
-    /// From its camera's clock, which may be wrong.
+    /// The time is from the camera's clock, which may be wrong.
     Camera,
-    /// From a person, a sidecar, GPS or its name, or from a clock that was corrected.
+    /// The time is from a person, a sidecar, GPS or the file's name, or from an accepted correction of a clock.
     Given,
 }
 
-/// A photo, video or other file as people see it, with the files that belong to it.
+/// The facts about one photo, video or other file. A photo with several files, such as a Live Photo, is one shot.
 #[derive(Clone, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent facts")]
 pub(crate) struct Shot {
     pub(crate) id: FileHash,
     /// The height of the block that added it; `None` while that is pending.
     pub(crate) block: Option<u64>,
-    /// In lower case.
+    /// The file's name in lower case.
     pub(crate) name: String,
+    /// The paths of all folders in which imports have found the file, in the order in which they were found.
     pub(crate) folders: Vec<String>,
     pub(crate) kind: Kind,
     pub(crate) bytes: u64,
+    /// Width and height in pixels.
     pub(crate) size: (u32, u32),
-    /// Empty if unknown.
+    /// The camera's make and model. Empty if unknown.
     pub(crate) camera: String,
-    pub(crate) device: Device,
+    pub(crate) camera_kind: CameraKind,
+    /// The capture time that the app shows, with all corrections.
     pub(crate) taken: WallTime,
-    /// The local capture time, if its file has one, whatever was corrected since.
+    /// The wall time that the file's metadata records, without later corrections. `None` if the time was estimated or
+    /// read from the file's name.
     pub(crate) recorded_ms: Option<i64>,
-    /// By how many minutes its clock was ahead of the satellites' time in its file, if that is a time zone.
+    /// The UTC offset of the camera's clock in minutes, as derived by [`satellite_offset`].
     pub(crate) satellite_offset: Option<i16>,
     pub(crate) dating: Dating,
-    /// Where its time is from, unless a person or a guess has replaced it.
+    /// Where the import found the capture time. `None` once a person or an accepted guess has replaced that time.
     pub(crate) source: Option<TakenSource>,
-    /// `None` also if it is only guessed from other photos.
+    /// The position that the rules may use as evidence. A position guessed from neighbouring photos is left out, so
+    /// that guesses do not build on guesses.
     pub(crate) position: Option<Position>,
-    /// Whether it has no position, and nobody has removed one.
+    /// Whether the photo may be given a position: it has none, and no person has removed one.
     pub(crate) lacks_position: bool,
     /// Whether its position is from a file that does not say north or south, or east or west.
     pub(crate) lacks_hemisphere: bool,
-    /// Whether its position is from a track, so that its clock need not have been on the local time.
-    pub(crate) is_tracked: bool,
+    /// Whether the position is from a GPX track. Unlike a position in the file, it does not suggest that the camera's
+    /// clock showed the local time.
+    pub(crate) is_placed_by_track: bool,
     /// Whether it lacks a position, and neither a person nor a trip has named its place.
     pub(crate) lacks_place: bool,
     /// Its caption, if that is still the description in its EXIF.
     pub(crate) exif_caption: Option<String>,
+    /// The perceptual hash. Similar pictures differ in few bits.
     pub(crate) likeness: Option<u64>,
+    /// What [`burst::stacks`] needs to know about the photo.
     pub(crate) exposure: Exposure,
     /// See [`liking`].
     pub(crate) liking: f32,
     /// Whether it is a favourite, rated or edited.
     pub(crate) is_marked: bool,
+    /// The hashes of the picture data, without the metadata.
     pub(crate) picture: Option<Picture>,
     pub(crate) thumbhash: Vec<u8>,
     pub(crate) albums: Vec<String>,
     pub(crate) people: Vec<String>,
+    /// The answers that people have given to proposals with this photo.
     pub(crate) answers: Vec<Answer>,
-    /// Whether people have rated, described, edited or filed it.
-    pub(crate) is_valued: bool,
+    /// Whether people have worked on the photo: it is a favourite, or has stars, an edit, a text, a tag, an album or a
+    /// person.
+    pub(crate) is_curated: bool,
     /// Whether it is more than one still picture, such as a Live Photo.
     pub(crate) has_parts: bool,
     pub(crate) is_damaged: bool,
-    /// Whether it has more pixels than its camera has recorded.
+    /// Whether the picture is larger than its EXIF says, which means that a program has scaled it up.
     pub(crate) is_enlarged: bool,
+    /// Whether the caption or an EXIF tag says "Screenshot".
     pub(crate) is_marked_as_screenshot: bool,
-    /// What a model takes it for.
+    /// Whether recognition takes the picture for a document or a screenshot.
     pub(crate) look: Option<Look>,
     pub(crate) is_archived: bool,
     pub(crate) is_from_guest: bool,
 }
 
 impl Shot {
+    /// Summarises a record. `has_parts` says whether other files belong to the photo. The caller fills in `look`.
     pub(crate) fn new(photo: PhotoFile, has_parts: bool) -> Self {
         let metadata = &photo.metadata;
         // An iPhone writes this comment into EXIF and XMP.
-        let is_mark = |text: &str| text.trim_matches('"').eq_ignore_ascii_case("screenshot");
+        let says_screenshot =
+            |text: &str| text.trim_matches('"').eq_ignore_ascii_case("screenshot");
         let has_labels = [&photo.tags, &photo.albums, &photo.people]
             .iter()
             .any(|labels| !labels.is_empty());
@@ -111,11 +130,11 @@ impl Shot {
             .iter()
             .filter(|(name, _)| name == "PixelXDimension" || name == "PixelYDimension");
         let edges = edges.filter_map(|(_, value)| value.split(' ').next()?.parse().ok());
-        let has_caption = !photo.caption.is_empty() && !is_mark(&photo.caption);
+        let has_caption = !photo.caption.is_empty() && !says_screenshot(&photo.caption);
         let is_caption = |(name, value): &(String, String)| {
             name == "ImageDescription" && *value == photo.caption
         };
-        let device = Device::of(&photo);
+        let camera_kind = CameraKind::of(&photo);
         Self {
             id: photo.id,
             block: photo.block,
@@ -125,7 +144,7 @@ impl Shot {
             bytes: photo.size,
             size: (metadata.width, metadata.height),
             camera: metadata.camera_name(),
-            device,
+            camera_kind,
             taken: photo.taken_at,
             recorded_ms: (!is_estimate(metadata.taken.source)
                 && metadata.taken.source != TakenSource::FileName)
@@ -142,7 +161,7 @@ impl Shot {
                 .filter(|_| photo.position_guess != Some(GuessSource::Neighbours)),
             lacks_position: photo.position.is_none() && !photo.position_by_hand,
             lacks_hemisphere: lacks_hemisphere(&photo),
-            is_tracked: photo.position_guess == Some(GuessSource::Track),
+            is_placed_by_track: photo.position_guess == Some(GuessSource::Track),
             lacks_place: photo.position.is_none()
                 && !photo.position_by_hand
                 && photo.trip_area.is_none()
@@ -151,8 +170,8 @@ impl Shot {
                 .then(|| photo.caption.clone()),
             likeness: metadata.likeness,
             exposure: Exposure {
-                camera: if has_moment(&photo, device) {
-                    own_camera(&photo)
+                camera: if can_be_stacked(&photo, camera_kind) {
+                    stack_camera_id(&photo)
                 } else {
                     0
                 },
@@ -163,7 +182,7 @@ impl Shot {
             liking: liking(photo.favorite, photo.rating, !photo.adjustments.is_none()),
             is_marked: photo.favorite || photo.rating > 0 || !photo.adjustments.is_none(),
             picture: metadata.picture().cloned(),
-            is_valued: photo.favorite
+            is_curated: photo.favorite
                 || photo.rating > 0
                 || has_labels
                 || has_caption
@@ -175,8 +194,11 @@ impl Shot {
                 .iter()
                 .any(kinfolio_formats::messages::is_damage),
             look: None,
-            is_marked_as_screenshot: is_mark(&photo.caption)
-                || metadata.exif.iter().any(|(_, value)| is_mark(value)),
+            is_marked_as_screenshot: says_screenshot(&photo.caption)
+                || metadata
+                    .exif
+                    .iter()
+                    .any(|(_, value)| says_screenshot(value)),
             is_archived: photo.archived,
             is_from_guest: photo.folder == kinfolio_core::reading::photo::GUEST_FOLDER,
             thumbhash: photo.metadata.thumbhash,
@@ -186,62 +208,68 @@ impl Shot {
         }
     }
 
+    /// Whether it is a photo or a video, and not another file such as a PDF.
     pub(crate) fn is_media(&self) -> bool {
         self.kind != Kind::File
     }
 
-    /// Whether a camera took it. Many videos do not name theirs.
+    /// Whether a camera took it. Many videos do not name their camera, so a recorded time is enough for a video.
     pub(crate) fn is_from_camera(&self) -> bool {
         !self.camera.is_empty() || self.kind == Kind::Video && self.dating == Dating::Camera
     }
 
-    /// Whether its date is known at least this exactly, and is no estimate.
-    pub(crate) fn is_known_to(&self, precision: Precision) -> bool {
+    /// Whether its date is at least as exact as `precision`, and is not an estimate.
+    pub(crate) fn is_dated_to(&self, precision: Precision) -> bool {
         matches!(self.dating, Dating::Camera | Dating::Given) && self.taken.precision <= precision
     }
 
-    pub(crate) fn ms(&self) -> i64 {
+    /// The capture time as wall time: milliseconds since 1970 on the local clock.
+    pub(crate) fn wall_ms(&self) -> i64 {
         self.taken.wall_ms
     }
 
-    /// Its place among all shots, which is the same on all devices.
-    pub(crate) fn order(&self) -> (i64, FileHash) {
-        (self.ms(), self.id)
+    /// The key that sorts shots by wall time. The id breaks ties, so the order is the same on all devices.
+    pub(crate) fn sort_key(&self) -> (i64, FileHash) {
+        (self.wall_ms(), self.id)
     }
 
-    /// Days since 1970.
+    /// The local day, in days since 1970.
     pub(crate) fn day(&self) -> i64 {
-        self.ms().div_euclid(DAY_MS)
+        self.wall_ms().div_euclid(DAY_MS)
     }
 
+    /// The first folder in which the file was found. Empty if it came without a folder.
     pub(crate) fn folder(&self) -> &str {
         self.folders.first().map_or("", String::as_str)
     }
 
-    /// Its name without the ending, and the ending.
+    /// The file's name without the extension, and the extension.
     pub(crate) fn split_name(&self) -> (&str, &str) {
         self.name.rsplit_once('.').unwrap_or((&self.name, ""))
     }
 
-    /// `("img_", 12)` for `IMG_0012.JPG`. Files are in this order as they were made.
-    pub(crate) fn series(&self) -> (&str, u64) {
+    /// The name split into its prefix and its final number: `("img_", 12)` for `IMG_0012.JPG`. Sorting a camera's files
+    /// by this pair gives the order in which they were taken, whatever the clock showed.
+    pub(crate) fn prefix_and_number(&self) -> (&str, u64) {
         let stem = self.split_name().0;
         let prefix = stem.trim_end_matches(|c: char| c.is_ascii_digit());
         (prefix, stem[prefix.len()..].parse().unwrap_or(0))
     }
 
-    /// By how much the number of a later file of the same camera is higher, if both can be from one sequence.
-    pub(crate) fn files_until(&self, later: &Shot) -> Option<u64> {
-        let (prefix, own) = self.series();
-        let (later_prefix, number) = later.series();
-        let gap = number.checked_sub(own)?;
-        let is_same = self.has_counter() && prefix == later_prefix && self.camera == later.camera;
-        (is_same && (1..=SEQUENCE_GAP_MAX).contains(&gap)).then_some(gap)
+    /// By how much the file number of `later` is higher: 3 from `IMG_0012` to `IMG_0015`. Returns `None` unless both
+    /// files have the same camera and prefix, and the gap is from 1 to [`SEQUENCE_GAP_MAX`].
+    pub(crate) fn number_gap_to(&self, later: &Shot) -> Option<u64> {
+        let (prefix, own_number) = self.prefix_and_number();
+        let (later_prefix, number) = later.prefix_and_number();
+        let gap = number.checked_sub(own_number)?;
+        let is_same_counter =
+            self.has_counter() && prefix == later_prefix && self.camera == later.camera;
+        (is_same_counter && (1..=SEQUENCE_GAP_MAX).contains(&gap)).then_some(gap)
     }
 
     /// Whether its name ends with a counter, and not with a time as `20190811_114200.jpg` does.
     pub(crate) fn has_counter(&self) -> bool {
-        let (prefix, number) = self.series();
+        let (prefix, number) = self.prefix_and_number();
         let digits = self.split_name().0.len() - prefix.len();
         digits > 0 && number < 100_000_000 && prefix.bytes().filter(u8::is_ascii_digit).count() < 6
     }
@@ -252,7 +280,8 @@ impl Shot {
         folders.filter_map(|folder| folder_name::date(folder, now_ms()))
     }
 
-    /// Whether a proposal with this topic was accepted. `None` if nobody has answered one.
+    /// The answer to the proposal with this topic: `Some(true)` if accepted, `Some(false)` if dismissed, and `None` if
+    /// the photo has no answer.
     pub(crate) fn answer(&self, topic: u64) -> Option<bool> {
         self.answers
             .iter()
@@ -261,8 +290,9 @@ impl Shot {
     }
 }
 
-/// Two phones of one model are two cameras, so that nobody's shot is trashed for that of the person beside them.
-fn own_camera(photo: &PhotoFile) -> u32 {
+/// The camera id for stacks, or 0 if the camera is unknown. It includes the photo's sender, so that two phones of one
+/// model are two cameras. Otherwise one parent's shot could be trashed in favour of the other parent's.
+fn stack_camera_id(photo: &PhotoFile) -> u32 {
     let sender = photo.sender.map_or(0, |sender| sender_key(&sender.0));
     match burst::camera(&photo.metadata) {
         0 => 0,
@@ -270,10 +300,11 @@ fn own_camera(photo: &PhotoFile) -> u32 {
     }
 }
 
-/// Whether a photo can be in a stack. The prints in a scanner follow each other within seconds too.
-fn has_moment(photo: &PhotoFile, device: Device) -> bool {
+/// Whether a photo can be in a stack: it is a still picture with a time of day. Scans are excluded, because different
+/// prints pass through a scanner within seconds too.
+fn can_be_stacked(photo: &PhotoFile, camera_kind: CameraKind) -> bool {
     let is_timed = photo.has_date && photo.taken_at.precision == Precision::Time;
-    is_timed && photo.is_picture() && device != Device::Scanner
+    is_timed && photo.is_picture() && camera_kind != CameraKind::Scanner
 }
 
 fn dating(photo: &PhotoFile) -> Dating {
@@ -288,19 +319,24 @@ fn dating(photo: &PhotoFile) -> Dating {
     }
 }
 
+/// Whether the position is from EXIF that lacks the tag for north or south, or the tag for east or west.
 fn lacks_hemisphere(photo: &PhotoFile) -> bool {
-    let has = |name| !devices::tag(&photo.metadata, name).is_empty();
+    let has = |name| !camera_kinds::tag(&photo.metadata, name).is_empty();
     photo.position.is_some()
         && !photo.position_by_hand
         && has("GPSLatitude")
         && !(has("GPSLatitudeRef") && has("GPSLongitudeRef"))
 }
 
+/// Derives the UTC offset of the camera's clock, in minutes, from the GPS time in the file, which is in UTC. A photo
+/// from 14:00 with a GPS time of 12:00 gives 120.
+///
+/// Returns `None` unless the difference is within two minutes of a multiple of 15 minutes, as all time zones are.
 fn satellite_offset(photo: &PhotoFile) -> Option<i16> {
-    const QUARTER_MS: i64 = 15 * MINUTE_MS;
+    const QUARTER_HOUR_MS: i64 = 15 * MINUTE_MS;
     photo.position?;
-    // A camera that records its offset knows the instant by itself.
-    let tag = |name| Some(devices::tag(&photo.metadata, name)).filter(|text| !text.is_empty());
+    // A camera that records its offset needs no derived one.
+    let tag = |name| Some(camera_kinds::tag(&photo.metadata, name)).filter(|text| !text.is_empty());
     if tag("OffsetTimeOriginal").is_some() {
         return None;
     }
@@ -310,8 +346,8 @@ fn satellite_offset(photo: &PhotoFile) -> Option<i16> {
     );
     let utc: WallTime = format!("{date}T{time}").parse().ok()?;
     let ahead_ms = photo.taken_at.wall_ms - utc.wall_ms;
-    let quarters = (ahead_ms + QUARTER_MS / 2).div_euclid(QUARTER_MS);
-    let is_zone = (ahead_ms - quarters * QUARTER_MS).abs() <= 2 * MINUTE_MS;
+    let quarters = (ahead_ms + QUARTER_HOUR_MS / 2).div_euclid(QUARTER_HOUR_MS);
+    let is_zone = (ahead_ms - quarters * QUARTER_HOUR_MS).abs() <= 2 * MINUTE_MS;
     i16::try_from(quarters * 15).ok().filter(|_| is_zone)
 }
 
@@ -322,18 +358,18 @@ fn is_estimate(source: TakenSource) -> bool {
     )
 }
 
-/// Whether a local time lies in the hours in which hardly anybody takes photos.
+/// Whether a wall time is between midnight and 6:00, when hardly anybody takes photos.
 pub(crate) fn is_at_night(wall_ms: i64) -> bool {
     wall_ms.rem_euclid(DAY_MS) < 6 * HOUR_MS
 }
 
-/// The part of a list in the order of time that lies in a span of local milliseconds.
+/// The shots whose wall times lie in `span`. `shots` must be sorted by wall time.
 pub(crate) fn during<'l, 's>(shots: &'l [&'s Shot], span: Range<i64>) -> &'l [&'s Shot] {
-    let rest = &shots[shots.partition_point(|shot| shot.ms() < span.start)..];
-    &rest[..rest.partition_point(|shot| shot.ms() < span.end)]
+    let rest = &shots[shots.partition_point(|shot| shot.wall_ms() < span.start)..];
+    &rest[..rest.partition_point(|shot| shot.wall_ms() < span.end)]
 }
 
-/// Groups values by their keys, and keeps their order.
+/// Groups values by their keys. The keys are sorted, and each group keeps the order of its values.
 pub(crate) fn grouped<K: Ord, V>(pairs: impl IntoIterator<Item = (K, V)>) -> BTreeMap<K, Vec<V>> {
     let mut groups = BTreeMap::<K, Vec<V>>::new();
     for (key, value) in pairs {
@@ -342,7 +378,7 @@ pub(crate) fn grouped<K: Ord, V>(pairs: impl IntoIterator<Item = (K, V)>) -> BTr
     groups
 }
 
-/// The different values with how often each occurs, the most frequent first.
+/// Each distinct value with its count, the most frequent first. Values with equal counts are in ascending order.
 pub(crate) fn by_frequency<K: Ord>(values: impl IntoIterator<Item = K>) -> Vec<(K, usize)> {
     let groups = grouped(values.into_iter().map(|value| (value, ())));
     let mut counts: Vec<_> = groups

@@ -1,4 +1,8 @@
-//! Stacks with their best shots, for the timeline, for look-alikes and for the card `stacks`.
+//! Chooses the best shot of each stack, and proposes to trash the other shots on the card *stacks*.
+//!
+//! A stack is a series of similar shots from one camera, such as six attempts at a group photo. [`burst::stacks`] finds
+//! the series. This module removes what must not be stacked, namely documents and smaller exports, and picks the shot
+//! on top. The timeline, the look-alikes and the queue of recognition use the result too.
 
 use kinfolio_catalog::burst::{self, Exposure};
 use kinfolio_catalog::{FileHash, TimelineRow, View, YearMonth};
@@ -10,29 +14,29 @@ use crate::pictures::Previews;
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{MINUTE_MS, Shot};
 
-/// A longer series is a time-lapse, or somebody's work. It is stacked, but nobody is asked to trash it.
-const PROPOSED_MS_MAX: i64 = 5 * MINUTE_MS;
+/// A series that lasts longer is a time-lapse or deliberate work. The timeline stacks it, but no proposal trashes it.
+const PROPOSED_DURATION_MS_MAX: i64 = 5 * MINUTE_MS;
 
-/// Recognition asks for the stacks of a whole month. A month with more photos has its older ones treated as unstacked.
+/// How many photos of a month `covered_shots` reads. In a month with more, the older photos count as unstacked.
 const MONTH_ROWS_MAX: usize = 20_000;
 
 /// The shots of one moment, as indexes into the list in which they were found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stack {
-    /// In the order of that list.
+    /// All shots, including the best, in the order of that list.
     pub shots: Vec<usize>,
-    /// The one that people have marked, or else the sharpest.
+    /// The shot that people like most, or among equals the shot with the most detail.
     pub best: usize,
 }
 
-/// What decides between the shots of a stack.
+/// The facts about a shot by which the best shot of a stack is chosen.
 struct Merits {
     id: FileHash,
     liking: f32,
     pixels: u64,
 }
 
-/// The stacks among rows of the timeline. It blocks.
+/// The stacks among rows of the timeline. It blocks, because it reads records and previews.
 pub fn of_rows(view: &View, rows: &[TimelineRow], previews: &Previews) -> Vec<Stack> {
     // A photo whose record cannot be read counts as tiny, and so is in no stack with the others.
     let pixels = |id: &FileHash| {
@@ -53,7 +57,7 @@ pub fn of_rows(view: &View, rows: &[TimelineRow], previews: &Previews) -> Vec<St
     };
     let stacks = burst::stacks(&exposures).into_iter();
     stacks
-        .filter_map(|shots| with_best(shots, merits, previews))
+        .filter_map(|shots| rank_series(shots, merits, previews))
         .collect()
 }
 
@@ -73,52 +77,57 @@ impl Stacks for Previews {
     }
 }
 
-/// `None` for documents: a parent who photographs five receipts on one table has five different papers.
-fn with_best(
+/// Turns a series of similar shots into a [`Stack`]. Returns `None` if fewer than two shots remain, or if the best shot
+/// may be a document: five receipts on one table look alike, but are five different papers.
+fn rank_series(
     shots: Vec<usize>,
     merits: impl Fn(usize) -> Merits,
     previews: &Previews,
 ) -> Option<Stack> {
     let mut shots = Vec::from_iter(shots.into_iter().map(|at| (at, merits(at))));
-    // A smaller export has the time and camera of its original, and its preview can look sharper. It is no further
-    // shot, and must never be kept in place of the original.
+    // Drop shots with less than 80 % of the pixels of the largest. A smaller export has the time and camera of its
+    // original, and its preview can look sharper, but it must never be kept in place of the original.
     let largest = shots.iter().map(|(_, shot)| shot.pixels).max()?;
     shots.retain(|(_, shot)| 5 * shot.pixels >= 4 * largest);
+    // Rank by liking, then by detail. The id breaks ties, so that all devices choose the same shot.
     let ranked = shots
         .iter()
         .map(|(at, shot)| (shot.liking, previews.detail(&shot.id), shot.id, *at));
-    let (.., id, best) = ranked.max_by(|one, other| {
-        one.0
-            .total_cmp(&other.0)
-            .then((one.1, one.2).cmp(&(other.1, other.2)))
-    })?;
+    let (.., id, best) =
+        ranked.max_by(|a, b| a.0.total_cmp(&b.0).then((a.1, a.2).cmp(&(b.1, b.2))))?;
     let shots = Vec::from_iter(shots.into_iter().map(|(at, _)| at));
     (shots.len() > 1 && !previews.may_be_paper(&id)).then_some(Stack { shots, best })
 }
 
-/// The shots of each stack that may be thinned out, before their previews have told whether they are documents.
-pub(crate) fn unchecked(shots: &[Shot]) -> Vec<Vec<usize>> {
+/// The series of similar shots that are not time-lapses, as indexes into `shots`. No preview is read, so a series may
+/// still turn out to show documents.
+pub(crate) fn candidate_series(shots: &[Shot]) -> Vec<Vec<usize>> {
     let mut stacks = burst::stacks(&Vec::from_iter(shots.iter().map(|shot| shot.exposure)));
-    stacks.retain(|stack| !is_time_lapse(&Vec::from_iter(stack.iter().map(|&at| shots[at].ms()))));
+    stacks.retain(|stack| {
+        !is_time_lapse(&Vec::from_iter(stack.iter().map(|&at| shots[at].wall_ms())))
+    });
     stacks
 }
 
-/// No hand presses the button a dozen times at even pauses of five seconds or more.
+/// Whether a series lasts longer than [`PROPOSED_DURATION_MS_MAX`], or was taken by a timer. Nobody presses the button
+/// twelve times at even pauses of five seconds or more.
 fn is_time_lapse(times_ms: &[i64]) -> bool {
     let pauses = Vec::from_iter(times_ms.windows(2).map(|pair| pair[1] - pair[0]));
     let is_even = |pause: &i64| *pause >= 5_000 && pause.abs_diff(pauses[0]) <= 1_000;
-    pauses.iter().sum::<i64>() > PROPOSED_MS_MAX || pauses.len() >= 11 && pauses.iter().all(is_even)
+    pauses.iter().sum::<i64>() > PROPOSED_DURATION_MS_MAX
+        || pauses.len() >= 11 && pauses.iter().all(is_even)
 }
 
-/// For each stack, the latest first: its other shots go to the trash. Favourites and rated or edited shots stay.
+/// Makes one proposal for each stack, the latest first: all shots but the best go to the trash. Favourites and rated or
+/// edited shots stay.
 pub(crate) fn propose(shots: &[Shot], previews: &Previews) -> Vec<Proposal> {
     let topic = Card::Stacks.topic("");
     let propose = |mut members: Vec<usize>| {
         members.retain(|&at| {
             !shots[at].is_archived && !shots[at].is_from_guest && shots[at].look.is_none()
         });
-        let is_open = |shot: &&Shot| !shot.is_marked && shot.answer(topic).is_none();
-        if !members.iter().any(|&at| is_open(&&shots[at])) {
+        let may_be_trashed = |shot: &&Shot| !shot.is_marked && shot.answer(topic).is_none();
+        if !members.iter().any(|&at| may_be_trashed(&&shots[at])) {
             return None;
         }
         let merits = |at: usize| Merits {
@@ -126,22 +135,23 @@ pub(crate) fn propose(shots: &[Shot], previews: &Previews) -> Vec<Proposal> {
             liking: shots[at].liking,
             pixels: u64::from(shots[at].size.0) * u64::from(shots[at].size.1),
         };
-        let stack = with_best(members, merits, previews)?;
+        let stack = rank_series(members, merits, previews)?;
         let best = &shots[stack.best];
-        // Without the previews, neither the best shot nor a document can be told.
         let others = stack
             .shots
             .iter()
             .map(|&at| &shots[at])
             .filter(|shot| shot.id != best.id);
-        let others = Vec::from_iter(others.filter(is_open));
+        let others = Vec::from_iter(others.filter(may_be_trashed));
+        // Without the previews, the choice of the best shot is arbitrary and documents are not recognised, so propose
+        // nothing until the previews are on this device.
         let has_previews = previews.clarity(&best.id).is_some()
             && others.iter().all(|shot| previews.detail(&shot.id) > 0);
         let steps = others.iter().map(|shot| (*shot, Step::MergeInto(best.id)));
         (has_previews && !others.is_empty())
             .then(|| Proposal::new(Card::Stacks, Reason::SameMoment, "", steps))
     };
-    unchecked(shots)
+    candidate_series(shots)
         .into_iter()
         .rev()
         .filter_map(propose)

@@ -11,7 +11,7 @@ use kinfolio_catalog::{
 use sha2::{Digest, Sha256};
 
 use super::*;
-use crate::devices::Device;
+use crate::camera_kinds::CameraKind;
 use crate::shot::{DAY_MS, Dating, HOUR_MS, MINUTE_MS};
 
 const BERLIN: Position = Position {
@@ -46,10 +46,10 @@ fn shot(path: &str, camera: &str, ms: i64, position: Option<Position>) -> Shot {
         bytes: 4_000_000,
         size: (4000, 3000),
         camera: camera.to_owned(),
-        device: if camera.to_lowercase().contains("phone") {
-            Device::Phone
+        camera_kind: if camera.to_lowercase().contains("phone") {
+            CameraKind::Phone
         } else {
-            Device::Other
+            CameraKind::Other
         },
         source: Some(if camera.is_empty() {
             TakenSource::FileTime
@@ -72,7 +72,7 @@ fn shot(path: &str, camera: &str, ms: i64, position: Option<Position>) -> Shot {
         position,
         lacks_position: position.is_none(),
         lacks_hemisphere: false,
-        is_tracked: false,
+        is_placed_by_track: false,
         lacks_place: position.is_none(),
         exif_caption: None,
         likeness: None,
@@ -89,7 +89,7 @@ fn shot(path: &str, camera: &str, ms: i64, position: Option<Position>) -> Shot {
         albums: Vec::new(),
         people: Vec::new(),
         answers: Vec::new(),
-        is_valued: false,
+        is_curated: false,
         has_parts: false,
         is_damaged: false,
         is_marked_as_screenshot: false,
@@ -127,7 +127,7 @@ fn all(shots: &[Shot], tracks: &[&Track]) -> Vec<Proposal> {
     let context = Context {
         tracks,
         birthdays: &[("Anna".to_owned(), jiff::civil::date(2014, 5, 3))],
-        knows_areas: true,
+        supports_trip_areas: true,
     };
     let all = propose(shots.iter().collect(), context, &mut |_, _| true);
     assert_eq!(
@@ -267,8 +267,8 @@ fn twenty_thousand_folders_are_listed_and_proposed() {
             )
         })
         .collect();
-    assert_eq!(folders::within(shots.iter(), "")[0].count, 20_000);
-    assert_eq!(folders::within(shots.iter(), "Photos").len(), 20_000);
+    assert_eq!(folders::subfolders(shots.iter(), "")[0].count, 20_000);
+    assert_eq!(folders::subfolders(shots.iter(), "Photos").len(), 20_000);
     assert_eq!(on(Card::Folders, &shots).len(), 20_000);
 }
 
@@ -546,7 +546,7 @@ fn a_screenshot_that_somebody_has_worked_on_is_no_clutter() {
         on(
             Card::Clutter,
             &[Shot {
-                is_valued: true,
+                is_curated: true,
                 ..screenshot
             }]
         ),

@@ -182,7 +182,7 @@ fn a_scan_gets_the_date_of_its_folder_unless_that_is_when_it_was_scanned() {
         ("Scans/2021", "Scanned 1 ?"),
     ] {
         let scan = Shot {
-            device: Device::Scanner,
+            camera_kind: CameraKind::Scanner,
             ..taken(
                 &format!("{folder}/a.jpg"),
                 "EPSON Perfection V39",

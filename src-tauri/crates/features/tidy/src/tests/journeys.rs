@@ -48,7 +48,7 @@ fn a_phone_without_a_position_extends_the_first_and_the_last_day() {
     let place = |day: i64| (1..6).contains(&day).then_some(CHANIA);
     let mut shots = [at_home(), days("Phone", "2019-01-10", 7, place)].concat();
     for shot in &mut shots {
-        (shot.device, shot.taken.offset_minutes) = (Device::Phone, None);
+        (shot.camera_kind, shot.taken.offset_minutes) = (CameraKind::Phone, None);
     }
     assert_eq!(titles(Card::Trips, &shots), ["Chania, January 2019: 21"]);
 }
@@ -106,7 +106,7 @@ fn a_corrected_trip_has_the_photos_of_its_cameras_on_its_days() {
         days("Phone", "2019-01-20", 3, |_| Some(HERAKLION)),
     ]
     .concat();
-    shots.sort_by_key(Shot::order);
+    shots.sort_by_key(Shot::sort_key);
     let trips = on(Card::Trips, &shots);
     let with = |parts: &[Proposal], first: &str, last: &str| {
         let days = Days {

@@ -179,7 +179,7 @@ fn a_family_that_lives_in_two_places_takes_no_trips_between_them() {
             *shot = super::shot(
                 "DCIM/a.jpg",
                 "Phone",
-                shot.ms() + hour * HOUR_MS,
+                shot.wall_ms() + hour * HOUR_MS,
                 shot.position,
             );
         }

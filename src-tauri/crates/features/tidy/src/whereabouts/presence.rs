@@ -1,12 +1,16 @@
-//! Which photos without a position were taken on a trip, and what their camera's clock showed there.
+//! Decides which photos without a position were taken on a trip, and what their camera's clock showed there.
 //!
-//! A phone that usually records positions was where those say. For any other camera the evidence is, from strong to
-//! weak: its offset from UTC, the folder of its photos, the moments that it shares with the travellers or with those at
-//! home, the hours of its photos, and with whose phone it is usually used.
+//! The date alone does not tell. While one parent is in Rome, the other takes photos at home with a camera without GPS,
+//! and these must get neither the album nor the places of Rome.
+//!
+//! A phone that usually records positions was where its neighbouring fixes are. For any other camera the evidence is,
+//! from strong to weak: the folder of its photos, its UTC offset, the moments that it shares with the travellers or
+//! with those at home, the hours of its photos, and the phone with which it is usually used. [`trip_context`] weighs
+//! this evidence for one trip. This module tries all trips, and keeps the best trip for each photo.
 
 mod clock;
 mod habits;
-mod setting;
+mod trip_context;
 
 use kinfolio_catalog::{FileHash, Precision, TakenSource, WallTime};
 use kinfolio_search::homes::Homes;
@@ -16,22 +20,23 @@ use super::trips::Trip;
 use crate::hashing::HashMap;
 use crate::shot::{DAY_MS, HOUR_MS, Shot, during, grouped};
 use habits::Habits;
-use setting::Setting;
+use trip_context::TripContext;
 
 /// A trip can have begun this long before its first fix, and have ended this long after its last one.
 const MARGIN_MS: i64 = 14 * DAY_MS;
 
-/// A photo without a camera was taken with the travellers if one of theirs is this close.
-const BESIDE_MS: u64 = 6 * HOUR_MS.unsigned_abs();
+/// A photo that names no camera is compared with the fixes within this time.
+const NO_CAMERA_WITHIN_MS: u64 = 6 * HOUR_MS.unsigned_abs();
 
-/// A photo on a trip.
+/// The conclusion that a photo without a position was taken on a trip.
 pub(super) struct Presence {
+    /// The number of the trip.
     pub(super) trip: usize,
-    /// How much speaks for this trip; 0 if only nothing speaks against it.
+    /// The strength of the evidence, for choosing between trips. It is 0 if the trip is merely plausible.
     weight: usize,
-    /// Whether it is safe to tell its place from that of the travellers.
+    /// Whether it is safe to give the photo a place from the travellers' fixes.
     pub(super) can_be_placed: bool,
-    /// Its local time, if its file has another one.
+    /// The true local time, if the camera's clock showed another time.
     pub(super) corrected: Option<WallTime>,
 }
 
@@ -41,7 +46,8 @@ impl Presence {
     }
 }
 
-/// `zoned` has the local times of files that record no zone.
+/// Finds the photos without a position that were taken on a trip. `shots` must be sorted by wall time, and `fixes` by
+/// instant. `zoned` has the local times that [`zones`](super::zones) has corrected.
 pub(super) fn on_trips<'s>(
     shots: &[&'s Shot],
     fixes: &[Fix<'s>],
@@ -50,47 +56,50 @@ pub(super) fn on_trips<'s>(
     zoned: &HashMap<FileHash, WallTime>,
 ) -> HashMap<FileHash, Presence> {
     let habits = Habits::of(shots);
-    let is_open = |shot: &&Shot| shot.position.is_none() && shot.is_from_camera();
-    let open = Vec::from_iter(shots.iter().copied().filter(is_open));
-    let mut along = HashMap::<FileHash, Presence>::default();
+    let is_unlocated = |shot: &&Shot| shot.position.is_none() && shot.is_from_camera();
+    let unlocated = Vec::from_iter(shots.iter().copied().filter(is_unlocated));
+    let mut presences = HashMap::<FileHash, Presence>::default();
     for (number, trip) in trips.iter().enumerate() {
         let span = trip.span().start - MARGIN_MS..trip.span().end + MARGIN_MS;
-        let setting = Setting::new(
+        let context = TripContext::new(
             number,
             trip,
             fix::during(fixes, span.clone()),
             homes,
             &habits,
         );
-        let is_dated = |shot: &&Shot| shot.is_known_to(Precision::Day);
-        let dated = during(&open, span).iter().copied().filter(is_dated);
-        let others = setting
+        let is_dated = |shot: &&Shot| shot.is_dated_to(Precision::Day);
+        let dated = during(&unlocated, span).iter().copied().filter(is_dated);
+        // A photo without a known day can still belong to the trip by its folder.
+        let undated = context
             .in_its_folders()
-            .filter(|shot| is_open(shot) && !is_dated(shot));
-        let cameras = grouped(dated.chain(others).map(|shot| (&shot.camera, shot)));
+            .filter(|shot| is_unlocated(shot) && !is_dated(shot));
+        let cameras = grouped(dated.chain(undated).map(|shot| (&shot.camera, shot)));
         for (id, found) in cameras
             .into_values()
-            .flat_map(|own| setting.of_camera(own, zoned))
+            .flat_map(|camera_shots| context.of_camera(camera_shots, zoned))
         {
-            match along.get_mut(&id) {
+            match presences.get_mut(&id) {
                 Some(known) if known.weight > found.weight => {}
                 Some(known) if known.weight == found.weight => {
+                    // Two trips are equally likely. The photo stays with the first, but gets no place or time from it.
                     (known.weight, known.can_be_placed, known.corrected) = (0, false, None);
                 }
-                _ => drop(along.insert(id, found)),
+                _ => drop(presences.insert(id, found)),
             }
         }
     }
-    let unnamed = shots.iter().filter(|shot| is_without_camera(shot));
-    along.extend(unnamed.filter_map(|shot| Some((shot.id, beside_travellers(shot, fixes)?))));
-    along
+    let without_camera = shots.iter().filter(|shot| is_without_camera(shot));
+    presences
+        .extend(without_camera.filter_map(|shot| Some((shot.id, beside_travellers(shot, fixes)?))));
+    presences
 }
 
 /// Whether a photo has its capture time, but has lost its camera and position, as in a shared album.
 fn is_without_camera(shot: &Shot) -> bool {
     shot.position.is_none()
         && !shot.is_from_camera()
-        && shot.is_known_to(Precision::Time)
+        && shot.is_dated_to(Precision::Time)
         && matches!(
             shot.source,
             Some(TakenSource::ExifOriginal | TakenSource::Xmp)
@@ -98,11 +107,13 @@ fn is_without_camera(shot: &Shot) -> bool {
         && !shot.is_marked_as_screenshot
 }
 
-/// The trip of all fixes from the hours around such a photo. If somebody took a photo elsewhere then, it may be theirs.
+/// Puts a photo that names no camera on a trip if all fixes within [`NO_CAMERA_WITHIN_MS`] are from that trip. If
+/// somebody took a photo elsewhere in those hours, this photo may be theirs.
 fn beside_travellers(shot: &Shot, fixes: &[Fix<'_>]) -> Option<Presence> {
-    let around = fix::during(fixes, shot.ms() - DAY_MS..shot.ms() + DAY_MS).iter();
-    let mut near =
-        around.filter(|fix| fix.is_exact() && fix.wall_ms().abs_diff(shot.ms()) <= BESIDE_MS);
+    let around = fix::during(fixes, shot.wall_ms() - DAY_MS..shot.wall_ms() + DAY_MS).iter();
+    let mut near = around.filter(|fix| {
+        fix.is_exact() && fix.wall_ms().abs_diff(shot.wall_ms()) <= NO_CAMERA_WITHIN_MS
+    });
     let trip = near.next()?.trip?;
     near.all(|fix| fix.trip == Some(trip)).then_some(Presence {
         trip,

@@ -1,7 +1,10 @@
-//! Finds trips among the fixes far from home.
+//! Groups the fixes far from home into trips, in two steps.
 //!
-//! Fixes that follow each other in one area are a stay. Stays that one party can have had after each other, without
-//! coming home, are a trip. So people who travel apart at the same time have a trip each.
+//! Fixes that follow each other in one area form a *stay*, such as four days in Florence. Stays that the same people
+//! can have made one after the other, without coming home, form a trip: Florence and then Rome. If one parent is in
+//! Rome while the other is in New York, nobody can have been in both places, so each parent gets a trip.
+//!
+//! A stay has the type [`Trip`] too.
 
 use std::ops::Range;
 
@@ -12,63 +15,74 @@ use super::fix::{Fix, during};
 use crate::hashing::{HashMap, HashSet};
 use crate::shot::{self, DAY_MS, HOUR_MS, Shot};
 
-/// The next photo of a stay is within this distance.
+/// A fix continues a stay only within this distance of the stay's last fix.
 const STAY_KM: f64 = 150.0;
 
-/// A trip goes on after this many days without a photo from it.
+/// A stay or a trip continues after at most this many days in a row without a photo.
 const PAUSE_DAYS: i64 = 3;
-/// The same for a stay that is too far away for going home in between.
+/// Replaces [`PAUSE_DAYS`] within a stay that is more than [`FAR_KM`] from home.
 const FAR_PAUSE_DAYS: i64 = 6;
+/// Beyond this distance, people are unlikely to go home and come back within a few days.
 const FAR_KM: f64 = 400.0;
 
-/// Photos without a position carry a trip over at most this many days.
+/// Photos without a position can bridge a gap of at most this many days between two fixes.
 const BRIDGED_DAYS_MAX: i64 = 21;
 
-/// Stays without a common camera are one trip only within this distance.
+/// A stay that shares no camera with a trip continues the trip only within this distance.
 const ONWARD_KM: f64 = 600.0;
 
+/// The fixes of one journey, or of one stay.
 pub(crate) struct Trip<'s> {
-    /// At least one.
+    /// At least one, sorted by instant.
     pub(crate) fixes: Vec<Fix<'s>>,
     days: Range<i64>,
     /// The last fix of each camera.
     cameras: HashMap<&'s str, Fix<'s>>,
 }
 
-/// What tells whether people have come home.
-struct Home<'a, 's> {
+/// The evidence for whether the travellers came home between two fixes.
+struct HomeEvidence<'a, 's> {
     homes: &'a Homes,
+    /// The fixes at home, sorted by instant.
     fixes: Vec<Fix<'s>>,
-    /// The models of which the family has more than one.
-    twins: HashSet<&'s str>,
-    /// The photos of cameras that have no position, in the order of their local times.
+    /// The camera models of which the family has more than one.
+    duplicate_models: HashSet<&'s str>,
+    /// The dated photos from cameras that have no position, sorted by wall time.
     unlocated: Vec<&'s Shot>,
 }
 
-/// Also gives the fixes the numbers of their trips.
+/// Finds all trips, and sets [`Fix::trip`] in `fixes`. `shots` must be sorted by wall time, and `fixes` by instant.
 pub(super) fn find<'s>(shots: &[&'s Shot], fixes: &mut [Fix<'s>], homes: &Homes) -> Vec<Trip<'s>> {
+    debug_assert!(
+        fixes.is_sorted_by_key(|fix| fix.unix_ms),
+        "stays are built from fixes in the order of their instants"
+    );
     let (away, at_home): (Vec<_>, _) = fixes
         .iter()
         .partition(|fix| homes.is_away(fix.wall_ms(), fix.position));
     let is_unlocated = |shot: &&Shot| {
-        shot.position.is_none() && shot.is_from_camera() && shot.is_known_to(Precision::Day)
+        shot.position.is_none() && shot.is_from_camera() && shot.is_dated_to(Precision::Day)
     };
-    let home = Home {
+    let home = HomeEvidence {
         homes,
         fixes: at_home,
-        twins: twins(fixes),
+        duplicate_models: duplicate_models(fixes),
         unlocated: Vec::from_iter(shots.iter().copied().filter(is_unlocated)),
     };
     let mut trips = Vec::<Trip<'s>>::new();
     for stay in stays(away, &home) {
-        let mut recent = trips.iter_mut().rev().take(OPEN_MAX);
-        match recent.find(|trip| trip.goes_on_with(&stay, &home)) {
+        let mut recent = trips.iter_mut().rev().take(RECENT_MAX);
+        match recent.find(|trip| trip.continues_with(&stay, &home)) {
             Some(trip) => trip.join(stay),
             None => trips.push(stay),
         }
     }
     let mut numbers = HashMap::default();
     for (number, trip) in trips.iter_mut().enumerate() {
+        debug_assert!(
+            trip.fixes.is_sorted_by_key(|fix| fix.unix_ms),
+            "a trip's fixes are found by binary search"
+        );
         for fix in &mut trip.fixes {
             fix.trip = Some(number);
             numbers.insert(fix.shot.id, number);
@@ -80,23 +94,23 @@ pub(super) fn find<'s>(shots: &[&'s Shot], fixes: &mut [Fix<'s>], homes: &Homes)
     trips
 }
 
-/// Most stays or trips that are looked at for the next fix or stay.
-const OPEN_MAX: usize = 16;
+/// A fix or a stay can continue only one of this many latest stays or trips, which keeps the search linear.
+const RECENT_MAX: usize = 16;
 
-/// In the order of their beginnings.
-fn stays<'s>(away: Vec<Fix<'s>>, home: &Home<'_, 's>) -> Vec<Trip<'s>> {
+/// Groups the fixes away from home into stays, which are returned in the order of their first fixes.
+fn stays<'s>(away: Vec<Fix<'s>>, home: &HomeEvidence<'_, 's>) -> Vec<Trip<'s>> {
     let mut stays = Vec::<Trip<'s>>::new();
     for fix in away {
         let is_far = home.distance_km(&fix).is_some_and(|km| km > FAR_KM);
         let pause_days = if is_far { FAR_PAUSE_DAYS } else { PAUSE_DAYS };
-        let goes_on = |stay: &&mut Trip<'s>| {
+        let continues = |stay: &&mut Trip<'s>| {
             let last = stay.last();
             let missing_days = fix.day() - last.day() - 1;
             km(last.position, fix.position) <= STAY_KM
                 && (missing_days <= pause_days || home.pause_days(last, &fix) <= pause_days)
                 && (missing_days <= 0 || !home.was_visited(stay, last, &fix))
         };
-        match stays.iter_mut().rev().take(OPEN_MAX).find(goes_on) {
+        match stays.iter_mut().rev().take(RECENT_MAX).find(continues) {
             Some(stay) => stay.add(fix),
             None => stays.push(Trip::new(fix)),
         }
@@ -104,9 +118,10 @@ fn stays<'s>(away: Vec<Fix<'s>>, home: &Home<'_, 's>) -> Vec<Trip<'s>> {
     stays
 }
 
-/// The models whose photos one person cannot have taken.
-fn twins<'s>(fixes: &[Fix<'s>]) -> HashSet<&'s str> {
-    let mut twins = HashSet::default();
+/// Finds the camera models of which the family must have several, because one person cannot have taken all their
+/// photos. Either a fix cannot be reached from the previous fix, or the model jumps far away and back within 30 hours.
+fn duplicate_models<'s>(fixes: &[Fix<'s>]) -> HashSet<&'s str> {
+    let mut duplicate_models = HashSet::default();
     let mut recent = HashMap::<&str, [Fix<'s>; 2]>::default();
     for fix in fixes {
         let camera = fix.shot.camera.as_str();
@@ -116,14 +131,15 @@ fn twins<'s>(fixes: &[Fix<'s>]) -> HashSet<&'s str> {
             && fix.unix_ms - earlier.unix_ms < 30 * HOUR_MS
             && km(earlier.position, fix.position) < STAY_KM;
         if !last.can_reach(fix) || is_back {
-            twins.insert(camera);
+            duplicate_models.insert(camera);
         }
         recent.insert(camera, [last, *fix]);
     }
-    twins
+    duplicate_models
 }
 
-impl<'s> Home<'_, 's> {
+impl<'s> HomeEvidence<'_, 's> {
+    /// The distance from a fix to the nearest home of that time. `None` if no home is known.
     fn distance_km(&self, fix: &Fix<'_>) -> Option<f64> {
         let homes = self.homes.at(fix.wall_ms()).iter();
         homes
@@ -131,8 +147,10 @@ impl<'s> Home<'_, 's> {
             .min_by(f64::total_cmp)
     }
 
-    /// The most days in a row between two fixes on which nobody took a photo there. Far from home, a photo without a
-    /// position counts too, unless it has another time zone. For example, a couple uses only its other phone.
+    /// The most days in a row without a photo between the fixes `last` and `next`.
+    ///
+    /// Far from home, photos without a position count too, unless they record another UTC offset. For example, a couple
+    /// in New York uses only the phone without GPS for nine days, and the trip goes on.
     fn pause_days(&self, last: &Fix<'s>, next: &Fix<'s>) -> i64 {
         let missing_days = next.day() - last.day() - 1;
         let is_far = |fix: &&Fix<'_>| self.distance_km(fix).is_none_or(|km| km > FAR_KM);
@@ -145,37 +163,40 @@ impl<'s> Home<'_, 's> {
             (last.day() + 1) * DAY_MS..next.day() * DAY_MS,
         )
         .iter();
-        let there = between.filter(|shot| {
+        let in_same_zone = between.filter(|shot| {
             shot.taken
                 .offset_minutes
-                .is_none_or(|own| offsets.contains(&own))
+                .is_none_or(|offset| offsets.contains(&offset))
         });
         let mut days = vec![last.day()];
-        days.extend(there.map(|shot| shot.day()).chain([next.day()]));
+        days.extend(in_same_zone.map(|shot| shot.day()).chain([next.day()]));
         days.windows(2)
             .map(|pair| pair[1] - pair[0] - 1)
             .max()
             .unwrap_or(0)
     }
 
-    /// Whether a camera of a trip was at home between two fixes. Photos of those who stayed there do not count.
+    /// Whether a camera of `trip` took a photo at home between the fixes `last` and `next`. The photos of people who
+    /// stayed at home do not count.
     fn was_visited(&self, trip: &Trip<'s>, last: &Fix<'s>, next: &Fix<'s>) -> bool {
         during(&self.fixes, last.unix_ms..next.unix_ms)
             .iter()
-            .any(|home| {
-                let Some(own) = trip.cameras.get(home.shot.camera.as_str()) else {
+            .any(|at_home| {
+                let Some(on_trip) = trip.cameras.get(at_home.shot.camera.as_str()) else {
                     return false;
                 };
-                // The numbers of the files tell two phones of one model apart.
+                // File numbers tell two phones of one model apart: the photo at home must be numbered after the trip's
+                // photo, and before `next`. Without comparable numbers, it is the same phone unless the family has
+                // several of that model.
                 let is_same_device = match (
-                    own.shot.files_until(home.shot),
-                    own.shot.files_until(next.shot),
+                    on_trip.shot.number_gap_to(at_home.shot),
+                    on_trip.shot.number_gap_to(next.shot),
                 ) {
                     (to_home, Some(to_next)) => to_home.is_some_and(|to_home| to_home < to_next),
                     (Some(_), None) => true,
-                    (None, None) => !self.twins.contains(home.shot.camera.as_str()),
+                    (None, None) => !self.duplicate_models.contains(at_home.shot.camera.as_str()),
                 };
-                is_same_device && last.can_reach(home) && home.can_reach(next)
+                is_same_device && last.can_reach(at_home) && at_home.can_reach(next)
             })
     }
 }
@@ -198,6 +219,7 @@ impl<'s> Trip<'s> {
         self.fixes.push(fix);
     }
 
+    /// Adds the fixes of `stay`, and keeps all fixes sorted by instant.
     fn join(&mut self, stay: Trip<'s>) {
         let is_last = self.last().unix_ms <= stay.fixes[0].unix_ms;
         for fix in stay.fixes {
@@ -208,8 +230,9 @@ impl<'s> Trip<'s> {
         }
     }
 
-    /// Whether a stay that begins later belongs to it. It can lie between two stays at the same place.
-    fn goes_on_with(&self, stay: &Trip<'s>, home: &Home<'_, 's>) -> bool {
+    /// Whether `stay`, which begins after this trip's first fix, is part of this trip. The stay can also lie between
+    /// two of the trip's fixes, as an excursion from a hotel does.
+    fn continues_with(&self, stay: &Trip<'s>, home: &HomeEvidence<'_, 's>) -> bool {
         let first = &stay.fixes[0];
         let (before, after) = self.fixes.split_at(
             self.fixes
@@ -220,6 +243,7 @@ impl<'s> Trip<'s> {
         };
         let apart_km = km(last.position, first.position);
         let missing_days = first.day() - last.day() - 1;
+        // If home is nearer than the next stay, people probably spent the days without photos at home.
         let is_home_on_way = [last, first]
             .iter()
             .any(|fix| home.distance_km(fix).is_some_and(|km| km < apart_km));
@@ -227,14 +251,15 @@ impl<'s> Trip<'s> {
             .cameras
             .keys()
             .any(|camera| self.cameras.contains_key(camera));
-        let is_onward = after
+        // After an excursion, the travellers must be able to reach the trip's next fix in time.
+        let can_return = after
             .first()
             .is_none_or(|next| stay.last().unix_ms < next.unix_ms && stay.last().can_reach(next));
         (missing_days <= PAUSE_DAYS || home.pause_days(last, first) <= PAUSE_DAYS)
             && (missing_days <= 0 || !is_home_on_way)
             && (shares_camera || apart_km <= ONWARD_KM)
             && last.can_reach(first)
-            && is_onward
+            && can_return
             && !home.was_visited(self, last, first)
     }
 
@@ -242,17 +267,17 @@ impl<'s> Trip<'s> {
         &self.fixes[self.fixes.len() - 1]
     }
 
-    /// In days since 1970, by the local time.
+    /// The days from its first to its last fix, in days since 1970 by the local time.
     pub(crate) fn days(&self) -> Range<i64> {
         self.days.clone()
     }
 
-    /// Its days in local milliseconds.
+    /// [`Trip::days`] as a span of wall time in milliseconds.
     pub(crate) fn span(&self) -> Range<i64> {
         self.days.start * DAY_MS..self.days.end * DAY_MS
     }
 
-    /// Whether a camera of this model took a fix on it.
+    /// Whether a camera of this model took one of its fixes.
     pub(super) fn has_camera(&self, camera: &str) -> bool {
         self.cameras.contains_key(camera)
     }
