@@ -1,4 +1,11 @@
-//! Analyses this device's share of the photos, the newest first, on the cores that are idle.
+//! The worker that analyses this device's share of the photos, on the cores that are idle.
+//!
+//! Each round updates the [`Backlog`] from the catalogue, copies new findings from the other devices, and works out the
+//! [`Plan`], which says which devices take part. If the plan is unchanged and all devices agree on it, the round then
+//! analyses photos for about [`ROUND`].
+//!
+//! The analysis is optional work, and gives way to people. It pauses during an import and on the battery, waits after a
+//! search by description, and frees the memory of its models while it is idle.
 
 mod attempts;
 mod backlog;
@@ -25,17 +32,19 @@ use crate::exchange::{Offer, Peers, Plan};
 use crate::pace::Pace;
 use crate::status::Pause;
 
-/// After this time the device passes its findings on, and looks for changes. At the end of a round the cores wait for
-/// the slowest one, so shorter rounds would waste more of their time.
+/// A round starts no further photo after this time. The device then announces its findings, and looks for changes. At
+/// the end of a round all cores wait for the slowest one, so shorter rounds would waste more of their time.
 const ROUND: Duration = Duration::from_secs(2);
+/// How many photos a round takes from the backlog for each core.
 const ROUND_PHOTOS_PER_CORE: usize = 32;
-const IMPORT_INTERVAL: Duration = Duration::from_secs(2);
-/// After this time it tries photos again whose previews it could not get.
+/// How often a waiting worker checks whether an import, a search or the wait for other devices is over.
+const POLL_INTERVAL: Duration = Duration::from_secs(2);
+/// Photos that could not be analysed, for example for lack of a preview, are tried again after this time.
 const LONG_PAUSE: Duration = Duration::from_secs(600);
-/// It waits this long after a search by description, which needs the memory and the cores.
+/// The analysis waits this long after a search by description, because such searches need the memory and the cores.
 const SEARCH_PAUSE: Duration = Duration::from_secs(10);
-/// After this time without such a search, the memory of its encoder is freed.
-const ENCODER_KEPT: Duration = Duration::from_secs(120);
+/// The text encoder, which searches by description use, is unloaded after this time without such a search.
+const ENCODER_IDLE_MAX: Duration = Duration::from_secs(120);
 
 pub(crate) struct Analysing {
     peers: Peers,
@@ -54,7 +63,7 @@ impl Worker<Recognizer> for Analysing {
     const TRIGGERS: &'static [Trigger] =
         &[Trigger::Catalogue, Trigger::Household, Trigger::InPlace];
     const COLLECT: Duration = Duration::from_millis(300);
-    /// The first photos are on the screen by then.
+    /// After a start, the app gets this time to show the first photos.
     const DELAY: Duration = Duration::from_secs(2);
 
     fn own_changes(recognizer: &Recognizer) -> Option<watch::Receiver<()>> {
@@ -68,8 +77,8 @@ impl Worker<Recognizer> for Analysing {
         let (backlog, attempts) = (Arc::clone(&self.backlog), Arc::clone(&self.attempts));
         let (jobs, has_work) = recognizer
             .read(move |view| {
-                let (jobs, has_work) = backlog.lock().follow(&here, view)?;
-                // Without models nothing is open, although photos may be left.
+                let (jobs, has_work) = backlog.lock().catch_up(&here, view)?;
+                // Without models the backlog is empty although photos may be left, so keep the attempts then.
                 if !has_work && !backlog.lock().models().is_empty() {
                     attempts.forget_all();
                 }
@@ -78,8 +87,9 @@ impl Worker<Recognizer> for Analysing {
             .await?;
         let models = self.backlog.lock().models();
         let pause = pause(recognizer).filter(|_| has_work);
+        // From now on this device answers the requests of other devices.
         state.served.lock().plan.get_or_insert_default();
-        let is_complete = self.peers.copy(recognizer, &jobs).await?;
+        let have_all_answered = self.peers.copy(recognizer, &jobs).await?;
         let mut plan = self.peers.offers();
         plan.extend((!models.is_empty()).then_some((
             device,
@@ -89,26 +99,28 @@ impl Worker<Recognizer> for Analysing {
             },
         )));
         state.activity.lock().pause = pause;
+        // The plan has changed. The other devices must hear of it before any photo is analysed under it.
         if state.served.lock().plan.replace(plan.clone()).as_ref() != Some(&plan) {
             self.peers.announce();
             state.downloads.news.send_replace(());
-            recognizer.tell();
+            recognizer.notify_listener();
             return Ok(Next::Now);
         }
-        let wait = self.peers.wait_for(&plan).max(search_pause(recognizer));
+        let wait = self.peers.time_to_wait(&plan).max(search_pause(recognizer));
         if has_work && pause.is_none() && wait.is_zero() && self.work(recognizer, plan).await? {
             self.peers.announce();
             return Ok(Next::Now);
         }
+        // There is nothing to do right now, so free the memory of the models.
         state.activity.lock().cores = 0;
-        self.load(recognizer, None).await?;
-        let encoder_kept = free_encoder(recognizer).await?;
+        self.switch_job(recognizer, None).await?;
+        let encoder_time_left = free_encoder(recognizer).await?;
         Ok(match pause {
-            Some(Pause::Import) => Next::Within(IMPORT_INTERVAL),
-            Some(Pause::Battery) => Next::Within(encoder_kept.unwrap_or(LONG_PAUSE)),
-            None if has_work && !wait.is_zero() => Next::Within(wait.min(IMPORT_INTERVAL)),
-            None if !is_complete => Next::Retry,
-            None => Next::Within(encoder_kept.unwrap_or(LONG_PAUSE)),
+            Some(Pause::Import) => Next::Within(POLL_INTERVAL),
+            Some(Pause::Battery) => Next::Within(encoder_time_left.unwrap_or(LONG_PAUSE)),
+            None if has_work && !wait.is_zero() => Next::Within(wait.min(POLL_INTERVAL)),
+            None if !have_all_answered => Next::Retry,
+            None => Next::Within(encoder_time_left.unwrap_or(LONG_PAUSE)),
         })
     }
 }
@@ -130,8 +142,9 @@ impl Analysing {
         }
     }
 
-    /// Frees the memory of the last job's models, unless it goes on.
-    async fn load(&mut self, recognizer: &Recognizer, job: Option<Job>) -> Result<()> {
+    /// Records that `job` runs next, and unloads the models of the previous job if that is another. `None` means that
+    /// no job runs. The new job's models are loaded when they are first used.
+    async fn switch_job(&mut self, recognizer: &Recognizer, job: Option<Job>) -> Result<()> {
         if std::mem::replace(&mut self.loaded, job).is_none_or(|last| Some(last) == job) {
             return Ok(());
         }
@@ -143,26 +156,26 @@ impl Analysing {
         recognizer.tasks().blocking(unload).await
     }
 
-    /// Analyses photos for the time of a round. Returns whether there were any.
+    /// Analyses photos for the time of one round. Returns false if this device's share has no photo at the moment.
     async fn work(&mut self, recognizer: &Recognizer, plan: Plan) -> Result<bool> {
         let here = recognizer.clone();
         let backlog = Arc::clone(&self.backlog);
         let limit = ROUND_PHOTOS_PER_CORE * self.cores;
         let share = recognizer.read(move |view| backlog.lock().share(&here, view, &plan, limit));
         let Some((job, photos)) = share.await? else {
-            // What is left waits for a preview, an original or another device, and nobody knows for how long.
+            // The remaining photos wait for a preview, an original or another device, so no time can be estimated.
             recognizer.state.activity.lock().pace = Pace::default();
             return Ok(false);
         };
-        self.load(recognizer, Some(job)).await?;
+        self.switch_job(recognizer, Some(job)).await?;
         let saved_cores = recognizer.power().saves_cores();
         self.cores = self.choose_cores(recognizer, job, photos.clone()).await?;
         recognizer.state.activity.lock().cores = self.cores;
 
-        let began = Instant::now();
+        let started = Instant::now();
         // When a person begins to use the app, the round ends, and the next one takes fewer cores.
-        let goes_on = || {
-            began.elapsed() < ROUND
+        let may_continue = || {
+            started.elapsed() < ROUND
                 && (saved_cores || !recognizer.power().saves_cores())
                 && pause(recognizer).is_none()
                 && search_pause(recognizer).is_zero()
@@ -176,7 +189,7 @@ impl Analysing {
         };
         // All results are awaited, also after an error. The plan must not change while a photo is still analysed.
         let results: Vec<_> = stream::iter(photos)
-            .take_while(|_| ready(goes_on()))
+            .take_while(|_| ready(may_continue()))
             .map(analyse)
             .buffer_unordered(self.cores)
             .collect()
@@ -195,11 +208,13 @@ impl Analysing {
             (activity.cores, activity.pace) = (0, Pace::default());
             return Err(error);
         }
-        activity.pace.note(job, done, began.elapsed());
+        activity.pace.note(job, done, started.elapsed());
         Ok(true)
     }
 
-    /// The number of cores for a round with these photos. Frees the models of those that no longer fit into the memory.
+    /// The number of cores for a round with these photos. Each core has its own copy of the models, and copies that no
+    /// longer fit into memory are freed. If a photo has failed before, only one core works, so that a crash is counted
+    /// against the right photo.
     async fn choose_cores(
         &self,
         recognizer: &Recognizer,
@@ -220,6 +235,7 @@ impl Analysing {
     }
 }
 
+/// Why this device must not analyse photos right now, if there is a reason.
 fn pause(recognizer: &Recognizer) -> Option<Pause> {
     if (recognizer.is_importing)() {
         return Some(Pause::Import);
@@ -227,18 +243,20 @@ fn pause(recognizer: &Recognizer) -> Option<Pause> {
     (!recognizer.power().allows(Work::Optional)).then_some(Pause::Battery)
 }
 
+/// How much of [`SEARCH_PAUSE`] is left since the last search by description.
 fn search_pause(recognizer: &Recognizer) -> Duration {
     let idle = recognizer.state.models.text_encoder_idle();
     idle.map_or(Duration::ZERO, |idle| SEARCH_PAUSE.saturating_sub(idle))
 }
 
-/// Unloads the text encoder if nobody uses it. Otherwise returns when to look again.
+/// Unloads the text encoder once it has been idle for [`ENCODER_IDLE_MAX`]. While it stays loaded, returns the time
+/// after which to check again.
 async fn free_encoder(recognizer: &Recognizer) -> Result<Option<Duration>> {
     let Some(idle) = recognizer.state.models.text_encoder_idle() else {
         return Ok(None);
     };
-    if idle < ENCODER_KEPT {
-        return Ok(Some(ENCODER_KEPT - idle));
+    if idle < ENCODER_IDLE_MAX {
+        return Ok(Some(ENCODER_IDLE_MAX - idle));
     }
     let here = recognizer.clone();
     let unload = move || {

@@ -1,4 +1,7 @@
-//! Lists the photos that have changed since the last look at the catalogue.
+//! Helps the rest of this crate to follow the catalogue without reading all photos after each edit.
+//!
+//! [`CatalogPosition`] remembers how far a reader has come, and lists the photos that have changed since. [`Pictures`]
+//! uses it to keep the set of photos that are analysed.
 
 use std::collections::{HashMap, HashSet};
 
@@ -9,14 +12,14 @@ use kinfolio_vision::Job;
 
 use crate::store::Entry;
 
-/// How far the catalogue was looked at.
+/// The state of the catalogue that a reader has last seen. The default is before everything.
 #[derive(Clone, Default)]
-pub(crate) struct Seen {
+pub(crate) struct CatalogPosition {
     cursor: Cursor,
     revision: Revision,
 }
 
-impl Seen {
+impl CatalogPosition {
     pub(crate) fn at(view: &View) -> Self {
         Self {
             cursor: view.cursor(),
@@ -32,7 +35,8 @@ impl Seen {
         self.revision > other.revision
     }
 
-    /// The photos that may be different in `view`. The first time, and in another history, these are all.
+    /// The photos that may have changed between this position and `view`. These are all photos on the first call, and
+    /// if the ledger has changed to another branch.
     pub(crate) fn changed(&self, view: &View) -> Result<Vec<FileHash>> {
         let mut ids = Vec::new();
         let mut cursor = self.cursor;
@@ -41,6 +45,7 @@ impl Seen {
             ids.extend(more);
             cursor = upto;
         }
+        // A change of one file can turn another file into a part of a photo, or back into a photo of its own.
         if self.cursor.height.is_some() {
             ids.extend(view.alike_files(&ids)?);
         }
@@ -52,21 +57,22 @@ impl Seen {
 #[derive(Default)]
 pub(crate) struct Pictures {
     pub(crate) all: HashMap<FileHash, ShownPicture>,
-    /// The other photos, such as hidden ones and those in the trash.
+    /// The photos that are not analysed, such as hidden ones and those in the trash. Parts of photos are in neither
+    /// set.
     pub(crate) skipped: HashSet<FileHash>,
-    seen: Seen,
+    seen: CatalogPosition,
 }
 
 impl Pictures {
-    /// One of them, if the job looks at it.
+    /// The photo, if `job` applies to it. Not every job applies to videos.
     pub(crate) fn get(&self, job: Job, photo: &FileHash) -> Option<&ShownPicture> {
         self.all
             .get(photo)
             .filter(|picture| job.takes_videos() || !picture.is_video)
     }
 
-    /// The same, if it has no record yet for the way that it is turned.
-    pub(crate) fn open(
+    /// The photo, if `job` still has to analyse it: `entry`, its record, is missing or is for another rotation.
+    pub(crate) fn unanalysed(
         &self,
         job: Job,
         photo: &FileHash,
@@ -76,8 +82,8 @@ impl Pictures {
             .filter(|picture| entry.is_none_or(|entry| entry.turns != picture.turns))
     }
 
-    /// Brings them up to date.
-    pub(crate) fn follow(&mut self, view: &View) -> Result<()> {
+    /// Applies the changes up to `view`. A view that is not newer than the last one is ignored.
+    pub(crate) fn catch_up(&mut self, view: &View) -> Result<()> {
         if self.seen.revision >= view.revision() {
             return Ok(());
         }
@@ -93,7 +99,7 @@ impl Pictures {
                 None => self.all.remove(photo),
             };
         }
-        self.seen = Seen::at(view);
+        self.seen = CatalogPosition::at(view);
         Ok(())
     }
 }

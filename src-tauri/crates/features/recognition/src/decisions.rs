@@ -1,6 +1,9 @@
-//! Turns what people decide about faces and groups into edits of photos. Each decision is one action for undo.
+//! Turns what people decide about faces, such as "this is Anna" or "these two groups are one person", into edits of
+//! photos. Each decision is one action for undo.
 //!
-//! The edits name photos and rectangles, never a cluster, so they hold on every device and with every model.
+//! The edits name photos and rectangles, and never a cluster. Clusters change with each new photo and each new model,
+//! so "cluster 17 is Anna" could soon mean somebody else. "The face in this rectangle is Anna" holds on every device
+//! and with every model.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,7 +23,7 @@ use crate::RecognitionError::BadDecision;
 use crate::error::RecognitionError;
 use crate::{Recognizer, grouping};
 
-/// Edits that are submitted together. With the longest names they stay within the ledger's limit.
+/// How many edits are submitted together. Even with the longest names, they stay within the ledger's limit for a batch.
 const EDITS_PER_BATCH: usize = 1_000;
 
 /// What people decide.
@@ -28,15 +31,15 @@ const EDITS_PER_BATCH: usize = 1_000;
 pub enum Decision {
     /// The faces are this person.
     Name(String),
-    /// The groups are one person: the first that has a name.
+    /// The groups are one person. They join the first group that has a name, or else the first group.
     Merge,
-    /// The faces are a person of their own.
+    /// The faces leave their groups, and become a new group without a name.
     Split,
     /// The faces do not belong to their groups.
     Reject,
-    /// The groups are hidden, or shown again.
+    /// The groups, which must have no names, are hidden (`true`) or shown again (`false`).
     Hide(bool),
-    /// The face stands for its group.
+    /// The face becomes the one that is shown for its group.
     Cover,
 }
 
@@ -64,8 +67,8 @@ pub async fn decide(
         *name = labels::known(recognizer, LabelKind::People, label).await?;
     }
     feature_level::need(recognizer, FeatureLevel::RECOGNITION).await?;
-    // The edits depend on what is shown.
-    let _alone = recognizer.writing().exclusive().await;
+    // The edits depend on the current groups, so no other change may come between reading and writing.
+    let _exclusive = recognizer.writing().exclusive().await;
     let groups = grouping::groups(recognizer).await?;
     let plan = move |view: &View| {
         let mut edits = Edits {
@@ -79,6 +82,7 @@ pub async fn decide(
     let (photos, edits, target) = recognizer.read(plan).await?;
     let context = undoable_context();
     let payloads = Vec::from_iter(edits.iter().map(|edit| edit.encode_on(context)));
+    // A name can add photos to a smart album that has a link, so the gate checks all edits before any is written.
     let cause = Gate::of(recognizer).ask(share, &payloads).await?;
     let mut done = Done::nothing(recognizer);
     for batch in payloads.chunks(EDITS_PER_BATCH) {
@@ -87,7 +91,7 @@ pub async fn decide(
     Ok((done, target))
 }
 
-/// The faces of a request, each once.
+/// The faces that a request names, directly or by their groups, without duplicates.
 fn chosen<'a>(view: &View, groups: &'a Groups, faces: &Faces) -> Result<Vec<&'a Member>> {
     if faces.groups.is_empty() && faces.single.is_empty() {
         return Err(BadDecision("give at least one group or face").into());
@@ -97,6 +101,7 @@ fn chosen<'a>(view: &View, groups: &'a Groups, faces: &Faces) -> Result<Vec<&'a 
     for id in faces.groups.iter().collect::<BTreeSet<_>>() {
         match groups.all.get(id) {
             Some(group) => members.extend(&group.members),
+            // A person whose name is on photos without any found face has no group, but can still be merged.
             None if names.iter().any(|label| id.name() == Some(&label.name)) => {}
             None => return Err(RecognitionError::GroupUnknown.into()),
         }
@@ -106,11 +111,12 @@ fn chosen<'a>(view: &View, groups: &'a Groups, faces: &Faces) -> Result<Vec<&'a 
         let position = area.same_face(all.iter().map(|member| member.area));
         members.push(&all[position.ok_or(RecognitionError::FaceUnknown(*photo))?]);
     }
-    let mut met = BTreeSet::new();
-    members.retain(|member| met.insert((member.photo, member.area)));
+    let mut seen = BTreeSet::new();
+    members.retain(|member| seen.insert((member.photo, member.area)));
     Ok(members)
 }
 
+/// Collects the edits for one decision.
 struct Edits<'a> {
     groups: &'a Groups,
     changes: BTreeMap<FileHash, PhotoChange>,
@@ -118,6 +124,8 @@ struct Edits<'a> {
 }
 
 impl Edits<'_> {
+    /// Adds the edits for `decision` about `members`, which are the faces that `faces` names. Returns the group that
+    /// these faces are in afterwards, if that is one group.
     fn decide(
         &mut self,
         decision: &Decision,
@@ -141,17 +149,17 @@ impl Edits<'_> {
                 for member in members {
                     match member.group.name() {
                         Some(name) => self.reject(member, name),
-                        None => self.put(member, &new_group()),
+                        None => self.move_to(member, &new_group()),
                     }
                 }
-                self.keep_the_rest(members);
+                self.pin_remaining_faces(members);
                 return Ok(None);
             }
             Decision::Hide(_)
                 if faces
                     .groups
                     .iter()
-                    .chain(members.iter().map(|one| &one.group))
+                    .chain(members.iter().map(|member| &member.group))
                     .any(is_named) =>
             {
                 return Err(BadDecision("only groups without a name can be hidden"));
@@ -166,15 +174,16 @@ impl Edits<'_> {
                 let [member] = members else {
                     return Err(BadDecision("a cover is one face"));
                 };
-                // This confirms a suggestion.
+                // Choosing a suggested face as the cover confirms the suggestion.
                 if member.group.name().is_some() {
-                    self.put(member, &member.group);
+                    self.move_to(member, &member.group);
                 }
                 self.mark(member, Verdict::Cover);
                 return Ok(Some(member.group.clone()));
             }
         };
-        // A person who is merged as a whole takes along their birthday, and photos in which no face was found.
+        // A named person who is merged as a whole is renamed. That also moves their birthday, and the photos in which
+        // no face was found.
         let merged = faces
             .groups
             .iter()
@@ -189,21 +198,23 @@ impl Edits<'_> {
             });
         }
         for member in members {
+            // A rename moves the confirmed faces already. A merge does not confirm suggestions, but naming does.
             let is_renamed = self
                 .renames
                 .iter()
                 .any(|rename| member.group.name() == Some(&rename.from));
             let stays_suggested = *decision == Decision::Merge && member.is_suggested;
             if !stays_suggested && (member.is_suggested || !is_renamed) {
-                self.put(member, &target);
+                self.move_to(member, &target);
             }
         }
         if *decision == Decision::Split {
-            self.keep_the_rest(members);
+            self.pin_remaining_faces(members);
         }
         Ok(Some(target))
     }
 
+    /// Records a verdict about one face.
     fn mark(&mut self, member: &Member, verdict: Verdict) {
         self.changes
             .entry(member.photo)
@@ -215,7 +226,8 @@ impl Edits<'_> {
             });
     }
 
-    fn put(&mut self, member: &Member, target: &GroupId) {
+    /// Moves a face into `target`, and updates the names on its photo.
+    fn move_to(&mut self, member: &Member, target: &GroupId) {
         if member.group == *target && member.is_decided {
             return;
         }
@@ -224,7 +236,7 @@ impl Edits<'_> {
             .name()
             .filter(|_| member.group != *target && !member.is_suggested)
         {
-            self.take_off(member, name);
+            self.remove_name(member, name);
         }
         match target {
             GroupId::Unnamed(number) => self.mark(member, Verdict::Group(*number)),
@@ -235,15 +247,16 @@ impl Edits<'_> {
         }
     }
 
+    /// Records that a face is not `name`, so that it is never suggested for that person again.
     fn reject(&mut self, member: &Member, name: &str) {
         if !member.is_suggested {
-            self.take_off(member, name);
+            self.remove_name(member, name);
         }
         self.mark(member, Verdict::IsNot(name.to_owned()));
     }
 
-    /// Takes a name off the photo of a face, unless another face there keeps it.
-    fn take_off(&mut self, member: &Member, name: &str) {
+    /// Removes `name` from the photo of `member`, unless another face in that photo stays in the same group.
+    fn remove_name(&mut self, member: &Member, name: &str) {
         let change = self.changes.entry(member.photo).or_default();
         let is_changed = |other: &Member| {
             other == member || change.faces.iter().any(|mark| mark.area == other.area)
@@ -258,8 +271,9 @@ impl Edits<'_> {
         }
     }
 
-    /// Records where the faces belong that stay in a group without a name. They would follow those that leave.
-    fn keep_the_rest(&mut self, leaving: &[&Member]) {
+    /// Records the group of each face that stays behind in an unnamed group. Otherwise these faces would follow the
+    /// `leaving` faces, with which they share a cluster.
+    fn pin_remaining_faces(&mut self, leaving: &[&Member]) {
         let left: BTreeSet<_> = leaving
             .iter()
             .map(|member| &member.group)
@@ -276,15 +290,17 @@ impl Edits<'_> {
             .flat_map(|group| &group.members)
         {
             if !leaving.contains(&(member.photo, member.area)) {
-                self.put(member, &member.group);
+                self.move_to(member, &member.group);
             }
         }
     }
 
+    /// The number of photos that change.
     fn photos(&self) -> u64 {
         self.changes.len() as u64
     }
 
+    /// The collected edits, with the renames first.
     fn finish(self, view: &View) -> Result<Vec<LibraryEdit>> {
         let mut edits: Vec<_> = self
             .renames
@@ -292,7 +308,7 @@ impl Edits<'_> {
             .map(LibraryEdit::LabelMoved)
             .collect();
         for (photo, change) in self.changes {
-            // Files that belong together share their names.
+            // The parts of a photo, such as the video of a Live Photo, get its names, but not its marks on faces.
             let photos: Vec<_> = view.parts(&photo)?.iter().map(|part| part.id).collect();
             let names = PhotoChange {
                 faces: Vec::new(),

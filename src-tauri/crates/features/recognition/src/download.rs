@@ -1,5 +1,11 @@
-//! Brings the models that this device lacks: from the household's other devices without asking, and from their
-//! publishers after somebody has agreed to that.
+//! Fetches the models that this device lacks, from the household's other devices or from the models' publishers.
+//!
+//! No publisher is contacted until a person on this device has agreed, because that sends a request out of the house
+//! and can download more than a gigabyte. Other devices are asked without consent, and first. So if the PC has
+//! downloaded a model, the laptop gets it from the PC.
+//!
+//! Every file must have the hash that is built into Kinfolio, wherever it comes from. An interrupted download continues
+//! where it stopped.
 
 mod partial;
 mod sources;
@@ -32,14 +38,14 @@ use crate::switches::jobs;
 
 pub use sources::serve_model;
 
-/// How often listeners hear of the progress.
+/// How often the listener is notified of progress, and the free space is checked.
 const PROGRESS_INTERVAL: Duration = Duration::from_millis(500);
 
-/// What people on this device have said about downloads.
+/// What people on this device have decided about downloads. It is stored as JSON.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Consent {
-    /// Nothing. Models come only from the household.
+    /// Nobody has decided. Models come only from the household's devices.
     #[default]
     Unasked,
     /// The models for these jobs may come from their publishers.
@@ -91,22 +97,25 @@ pub struct Download {
     pub bytes_done: u64,
     /// The servers of their publishers.
     pub hosts: Vec<String>,
-    /// Whether it is running, or waits to continue.
+    /// Whether the download is running, or waits to continue.
     pub is_running: bool,
-    /// The device that sends them at the moment.
+    /// The name of the device that is sending a model at the moment, if any.
     pub device: Option<String>,
     /// What went wrong last.
     pub problem: Option<DownloadProblem>,
 }
 
+/// The state that the download worker shares with [`status`], [`agree`] and [`stop`].
 #[derive(Default)]
 pub(crate) struct Downloads {
     is_started: AtomicBool,
-    /// Wakes the work.
+    /// Wakes the worker.
     pub(crate) news: watch::Sender<()>,
+    /// Cancels the worker's current round.
     stops: watch::Sender<()>,
-    /// Held while files change.
+    /// Held during a round, so that [`stop`] deletes no file that is still being written.
     working: tokio::sync::Mutex<()>,
+    /// The source that is sending at the moment.
     source: Mutex<Option<Source>>,
     problem: Mutex<Option<DownloadProblem>>,
 }
@@ -121,6 +130,7 @@ fn consent(recognizer: &Recognizer) -> Consent {
         .unwrap_or_default()
 }
 
+/// Removes the jobs `ended` from the saved consent.
 fn end_consent(recognizer: &Recognizer, ended: &[Job]) -> Result<()> {
     let Consent::Given(mut jobs) = consent(recognizer) else {
         return Ok(());
@@ -129,17 +139,20 @@ fn end_consent(recognizer: &Recognizer, ended: &[Job]) -> Result<()> {
     consent_file(recognizer.layout()).write(&Consent::Given(jobs))
 }
 
-/// Those of the jobs that are switched `on` whose models a download would bring.
+/// The jobs among `on` whose models are missing or damaged, so that a download would help.
 fn lacking(recognizer: &Recognizer, on: &[Job]) -> Vec<Job> {
     let lacks = |job: &Job| recognizer.state.models.lacks(*job);
     on.iter().copied().filter(lacks).collect()
 }
 
+/// Whether all files of a job's model have an address on the internet. Other models come only with a package or from
+/// another device.
 fn has_publisher(job: Job) -> bool {
     published::of(job).all(|file| file.address.is_some())
 }
 
-/// `None` if there is nothing to download. It blocks.
+/// The state of the download for the jobs that are `on`. Returns `None` if no model is lacking that a publisher offers.
+/// It blocks.
 pub(crate) fn status(recognizer: &Recognizer, on: &[Job]) -> Option<Download> {
     let downloads = &recognizer.state.downloads;
     let mut jobs = lacking(recognizer, on);
@@ -164,7 +177,8 @@ pub(crate) fn status(recognizer: &Recognizer, on: &[Job]) -> Option<Download> {
     (!download.jobs.is_empty()).then_some(download)
 }
 
-/// Agrees to download the models that this device lacks now. That holds across restarts until they have arrived.
+/// Records a person's consent to download the models that this device lacks now, and starts the download. The consent
+/// holds across restarts, until these models have arrived.
 ///
 /// # Errors
 /// The consent cannot be saved.
@@ -179,11 +193,12 @@ pub async fn agree(recognizer: &Recognizer) -> Result<()> {
     *recognizer.state.downloads.problem.lock() = None;
     start(recognizer);
     recognizer.state.downloads.news.send_replace(());
-    recognizer.tell();
+    recognizer.notify_listener();
     Ok(())
 }
 
-/// Stops all downloads of models, also from other devices, and deletes what is incomplete.
+/// Stops all downloads of models, also from other devices, and deletes the incomplete files. Nothing is fetched until
+/// somebody calls [`agree`].
 ///
 /// # Errors
 /// The files cannot be changed.
@@ -201,11 +216,11 @@ pub async fn stop(recognizer: &Recognizer) -> Result<()> {
     let remove =
         move || files::ignore_missing(files::remove_dir_all(&folder)).doing("remove", &folder);
     recognizer.tasks().blocking(remove).await?;
-    recognizer.tell();
+    recognizer.notify_listener();
     Ok(())
 }
 
-/// Starts the work, unless it runs already.
+/// Starts the worker, unless it is running already.
 pub(crate) fn start(recognizer: &Recognizer) {
     if !recognizer
         .state
@@ -217,9 +232,10 @@ pub(crate) fn start(recognizer: &Recognizer) {
     }
 }
 
+/// The worker that fetches models.
 #[derive(Default)]
 struct Downloading {
-    /// Devices that have sent a wrong file for a job.
+    /// The devices that have sent a wrong file for a job. They are not asked for that job again until a restart.
     unreliable: BTreeSet<(DeviceId, Job)>,
 }
 
@@ -247,6 +263,7 @@ impl Worker<Recognizer> for Downloading {
 }
 
 impl Downloading {
+    /// Tries the sources of each lacking model in turn. Then updates the consent and the reported problem.
     async fn fetch_all(&mut self, recognizer: &Recognizer) -> Result<Next> {
         let here = recognizer.clone();
         let downloads = &recognizer.state.downloads;
@@ -257,7 +274,7 @@ impl Downloading {
             (Consent::Unasked, lacking) => (Vec::new(), lacking),
             (Consent::Given(agreed), lacking) => (agreed, lacking),
         };
-        // A consent ends with its download, and when the job is switched off.
+        // The consent for a job ends when its model has arrived, and when the job is switched off.
         let mut ended: Vec<_> = agreed
             .iter()
             .copied()
@@ -279,7 +296,7 @@ impl Downloading {
                     (Err(altered @ DownloadProblem::Altered { .. }), source) => {
                         match source {
                             Source::Device(device, _) => self.unreliable.extend([(device, job)]),
-                            // Trying by itself could download the same gigabyte for ever.
+                            // End the consent. Retrying could download the same wrong gigabyte for ever.
                             Source::Publisher => ended.push(job),
                         }
                         *downloads.problem.lock() = Some(altered);
@@ -297,18 +314,18 @@ impl Downloading {
         }
         let next = problem.as_ref().map_or(Next::Change, |_| Next::Retry);
         let before = downloads.problem.lock().clone();
-        // Nothing is tried after a wrong file, so that problem stays until somebody acts.
+        // The source of a wrong file is not tried again, so keep reporting that problem until somebody acts.
         let problem = problem.or(before
             .clone()
-            .filter(|one| matches!(one, DownloadProblem::Altered { .. })));
+            .filter(|earlier| matches!(earlier, DownloadProblem::Altered { .. })));
         if has_news || problem != before {
             *downloads.problem.lock() = problem;
-            recognizer.tell();
+            recognizer.notify_listener();
         }
         Ok(next)
     }
 
-    /// Where a job's model may come from, the household first.
+    /// The sources for a job's model: the reachable devices that have it, and then the publisher if `is_agreed`.
     fn sources(&self, recognizer: &Recognizer, job: Job, is_agreed: bool) -> Vec<Source> {
         let plan = recognizer
             .state
@@ -317,21 +334,23 @@ impl Downloading {
             .plan
             .clone()
             .unwrap_or_default();
+        // A model for descriptions that people have added themselves is not among the published files.
         let has_model = |device: DeviceId| {
             let model = plan.get(&device.0).and_then(|offer| offer.models.get(&job));
             model.is_some_and(|model| job != Job::Scenes || *model == ModelId::built_in())
         };
-        let devices = peers::others(recognizer).filter(|one| {
-            one.reachable && has_model(one.id) && !self.unreliable.contains(&(one.id, job))
+        let devices = peers::others(recognizer).filter(|peer| {
+            peer.reachable && has_model(peer.id) && !self.unreliable.contains(&(peer.id, job))
         });
-        let devices = devices.map(|one| Source::Device(one.id, one.name));
+        let devices = devices.map(|peer| Source::Device(peer.id, peer.name));
         devices
             .chain(is_agreed.then_some(Source::Publisher))
             .collect()
     }
 }
 
-/// Fetches and installs the files of a job. Returns whether the source had them.
+/// Fetches, checks and installs all files of a job's model. Returns false if `source` lacks a file, or the transfer is
+/// not allowed at the moment.
 async fn fetch(
     recognizer: &Recognizer,
     job: Job,
@@ -340,7 +359,7 @@ async fn fetch(
     let files: Vec<_> = published::of(job)
         .map(|file| Partial::of(recognizer, file))
         .collect();
-    partial::expect_space(recognizer.layout(), &files)?;
+    partial::check_space(recognizer.layout(), &files)?;
     for partial in &files {
         if partial.len() < partial.file.bytes && !receive(recognizer, partial, source).await? {
             return Ok(false);
@@ -354,7 +373,8 @@ async fn fetch(
     files.iter().try_for_each(Partial::install).map(|()| true)
 }
 
-/// Adds the rest of a file. Returns false if the source lacks it, or has to wait for a network that is not metered.
+/// Downloads the rest of one file. Returns false if `source` lacks the file, or the power policy forbids the transfer,
+/// as on a metered network.
 async fn receive(
     recognizer: &Recognizer,
     partial: &Partial,
@@ -373,34 +393,35 @@ async fn receive(
         return Ok(false);
     }
     let _permit = recognizer.power().begin(work);
-    let silent = |_| interrupted("it does not answer".to_owned());
+    let timed_out = |_| interrupted("it does not answer".to_owned());
     let opened = tokio::time::timeout(PIECE_TIME_MAX, source.open(recognizer, file, partial.len()));
-    let Some((mut length, mut pieces)) = opened.await.map_err(silent)?.map_err(interrupted)? else {
+    let Some((mut length, mut pieces)) = opened.await.map_err(timed_out)?.map_err(interrupted)?
+    else {
         return Ok(false);
     };
     let mut writer = partial.writer(length)?;
     *recognizer.state.downloads.source.lock() = Some(source.clone());
     *recognizer.state.downloads.problem.lock() = None;
-    recognizer.tell();
-    let mut told = Instant::now();
+    recognizer.notify_listener();
+    let mut last_notified = Instant::now();
     while length < file.bytes {
         if !recognizer.power().allows(work) {
             return writer.finish().map(|()| false);
         }
         let piece = tokio::time::timeout(PIECE_TIME_MAX, pieces.next())
             .await
-            .map_err(silent)?;
+            .map_err(timed_out)?;
         let piece = piece.ok_or_else(|| interrupted("the file ended early".to_owned()))?;
         let mut piece = piece.map_err(interrupted)?;
-        // A longer file is another one, and its hash will tell.
+        // Never write more than the expected size. The hash then decides whether the file is right.
         piece.truncate(usize::try_from(file.bytes - length).unwrap_or(usize::MAX));
         length += piece.len() as u64;
         writer.write(&piece)?;
-        if told.elapsed() >= PROGRESS_INTERVAL {
-            told = Instant::now();
+        if last_notified.elapsed() >= PROGRESS_INTERVAL {
+            last_notified = Instant::now();
             // Imports may have taken the space meanwhile.
             partial.leave_space()?;
-            recognizer.tell();
+            recognizer.notify_listener();
         }
     }
     writer.finish().map(|()| true)

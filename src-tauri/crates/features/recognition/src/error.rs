@@ -1,4 +1,4 @@
-//! Why a request about faces or things is not possible.
+//! [`RecognitionError`], the reasons for refusing a request about faces or a search by similarity or description.
 
 use kinfolio_catalog::FileHash;
 use kinfolio_core::error::{Code, FeatureError};
@@ -7,23 +7,24 @@ use kinfolio_vision::VisionError;
 /// Why a request about faces or things is not possible.
 #[derive(Debug, thiserror::Error)]
 pub enum RecognitionError {
-    /// There is no such group.
+    /// The group of faces does not exist. New findings or decisions may have changed the groups since they were listed.
     #[error("this group of faces does not exist, or no longer: load the people again")]
     GroupUnknown,
-    /// There is no such face.
+    /// The photo has no known face in the given rectangle.
     #[error("no face is known at this place in photo {0}: load the photo again")]
     FaceUnknown(FileHash),
-    /// The decision does not fit its faces. The text says what it needs.
+    /// The decision does not fit the chosen faces, such as a merge of only one group. The text says what is needed.
     #[error("nothing was changed: {0}")]
     BadDecision(&'static str),
-    /// A photo has no embedding.
+    /// Similar photos cannot be searched for, because this photo has no embedding or is hidden.
     #[error("photo {0} cannot be compared: switch things on, and wait until it is analysed")]
     NotCompared(FileHash),
-    /// A search by description has no model.
+    /// A search by description needs a model that is missing or unusable on this device.
     #[error("searching by description needs a model, but {}: {}", .0, advice(.0))]
     NoSceneModel(VisionError),
 }
 
+/// What a person can do to get a working model for descriptions.
 fn advice(error: &VisionError) -> &'static str {
     match error {
         VisionError::NoModel => "get it under Settings, or with `kinfolio recognition --download`",

@@ -1,12 +1,16 @@
-//! Copies findings between devices, and lets them agree on who analyses which photo.
+//! Copies findings between devices, and lets the devices agree on who analyses which photo.
 //!
-//! A device asks each other one for the rest of its file. The request has a number that changes when the asking device
-//! has news, so the other one asks back, and nobody polls. The answer also has the device's plan: the devices that it
-//! believes to have models. A device works only while all in its plan have the same, and changes its plan only after
-//! it has stored what it did under the last one. So no photo is analysed twice, unless a device stays away with
-//! findings that nobody has copied.
+//! **Copying.** Each device asks every other device for the part of its log of findings that it has not copied yet. A
+//! request carries the sender's *news number*, which changes whenever the sender has new findings or a new plan. A
+//! device that sees a new number asks back, so nobody has to poll.
 //!
-//! Two devices that cannot reach each other may analyse the same photo. The earlier result then counts on both.
+//! **Sharing the work.** Each answer also has the answering device's [`Plan`]: the devices that it believes to have
+//! models. The plan determines each device's share of the photos. If a PC planned for two devices while the server
+//! planned for three, their shares would overlap. So a device works only while all devices in its plan have the same
+//! plan, or after [`AGREEMENT_TIMEOUT`]. It changes its plan only after it has stored what it did under the last plan.
+//!
+//! A photo is analysed twice only if devices cannot reach each other or do not agree in time, or if a device stays away
+//! with findings that nobody has copied. The earlier result then counts everywhere.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -26,13 +30,14 @@ use tokio::time::Instant;
 
 use crate::{Recognizer, State, store};
 
-/// Bytes of findings in one answer.
+/// About how many bytes of findings one answer carries at most.
 const PIECE_BYTES: u64 = 4 << 20;
-const TIMEOUT: Duration = Duration::from_secs(20);
-/// How long the others wait for a device that has left or disagrees, before they work without it.
-const PATIENCE: Duration = Duration::from_secs(20);
+/// How long a device may take to start its answer.
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(20);
+/// How long this device waits for a device that has left or has another plan, before it works anyway.
+const AGREEMENT_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// What a device can do.
+/// What a device contributes: its model for each job, and whether it is pausing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Offer {
     pub(crate) models: BTreeMap<Job, ModelId>,
@@ -46,27 +51,35 @@ impl Offer {
     }
 }
 
-/// The offers of the devices that have any model.
+/// The offers of the devices that have any model, by device id.
 pub(crate) type Plan = BTreeMap<[u8; 16], Offer>;
 
+/// The reply to a request for findings. It is sent with postcard, so its fields must keep their order.
 #[derive(Serialize, Deserialize)]
 struct Answer {
     plan: Plan,
+    /// Where `frames` begin in the answering device's log. That is the log's start if it did not know the requested
+    /// cursor.
     start: Cursor,
+    /// Encoded records, as they are in the log.
     frames: Vec<u8>,
     has_more: bool,
 }
 
-/// What this device tells the others, and hears from them.
+/// The state that the analysis shares with [`serve`], which answers the other devices.
 #[derive(Default)]
 pub(crate) struct Served {
-    /// `None` until it has looked at its models and switches.
+    /// This device's plan. It is `None`, and requests are refused, until the device has looked at its models and
+    /// switches.
     pub(crate) plan: Option<Plan>,
-    /// The latest number of each device that has asked.
-    heard: BTreeMap<Vec<u8>, Vec<u8>>,
+    /// The latest news number of each device that has sent a request, by device id.
+    news_numbers_heard: BTreeMap<Vec<u8>, Vec<u8>>,
 }
 
-/// Answers a request. Its id has the generation of the cursor, the asking device, and that device's number.
+/// Answers another device's request for findings.
+///
+/// The request travels as a request for a file. The 32 bytes of `id` are the generation of the cursor (8), the id of
+/// the asking device (16) and its news number (8). `offset` is the offset of the cursor.
 pub async fn serve(
     state: Arc<State>,
     id: [u8; 32],
@@ -75,17 +88,18 @@ pub async fn serve(
     let answer = move || {
         let generation = id[..8].try_into().unwrap_or_default();
         let device = &id[8..24];
-        let number = &id[24..];
+        let news_number = &id[24..];
         let mut served = state.served.lock();
+        // A new number means that the asking device has news, so wake the analysis, which asks back.
         if served
-            .heard
-            .insert(device.to_vec(), number.to_vec())
+            .news_numbers_heard
+            .insert(device.to_vec(), news_number.to_vec())
             .as_deref()
-            != Some(number)
+            != Some(news_number)
         {
             state.news.send_replace(());
         }
-        // The plan is read first, so the findings have all that was done before it.
+        // Read the plan before the findings, so that the findings include all work that was done under earlier plans.
         let plan = served.plan.clone().ok_or(FileRefused::NotHere)?;
         drop(served);
         let read = state
@@ -110,21 +124,28 @@ pub async fn serve(
     })
 }
 
-/// How far the files of the others were copied, while these jobs were on.
+/// The jobs that were switched on, and how far each other device's log was copied meanwhile. Records of other jobs were
+/// dropped, so the cursors start again when the jobs change.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 struct Cursors(Vec<Job>, BTreeMap<[u8; 16], Cursor>);
 
+/// The outcome of the last exchange with another device.
 enum Peer {
-    /// Its plan, with this device's number and its own at that time.
+    /// The device has answered with this plan. The pair has this device's news number and the peer's at that time.
+    /// While both are unchanged, there is no need to ask again.
     Answered(Plan, (u64, Option<Vec<u8>>)),
+    /// The device has been unreachable, or has not answered, since this time.
     Away(Instant),
 }
 
 /// What this device knows of the others.
 pub(crate) struct Peers {
     peers: BTreeMap<DeviceId, Peer>,
-    number: u64,
+    /// This device's news number. It starts at random, so that a restart counts as news.
+    news_number: u64,
+    /// The contents of the file `cursors`. `None` until the first exchange.
     cursors: Option<Cursors>,
+    /// Since when a device in this device's plan has had another plan.
     disagree_since: Option<Instant>,
 }
 
@@ -132,7 +153,7 @@ impl Default for Peers {
     fn default() -> Self {
         Self {
             peers: BTreeMap::new(),
-            number: u64::from_be_bytes(random()),
+            news_number: u64::from_be_bytes(random()),
             cursors: None,
             disagree_since: None,
         }
@@ -140,12 +161,13 @@ impl Default for Peers {
 }
 
 impl Peers {
-    /// Makes the others ask this device after the next [`Peers::copy`].
+    /// Changes the news number. The next [`Peers::copy`] sends it to the other devices, which then ask back.
     pub(crate) fn announce(&mut self) {
-        self.number = self.number.wrapping_add(1);
+        self.news_number = self.news_number.wrapping_add(1);
     }
 
-    /// Asks the devices that have news or lack ours. Returns whether all that can be reached have answered.
+    /// Copies the findings and the plan of each device that has news, or has not heard this device's news. Returns
+    /// whether all reachable devices have answered.
     pub(crate) async fn copy(&mut self, recognizer: &Recognizer, jobs: &[Job]) -> Result<bool> {
         let state = &recognizer.state;
         let status = recognizer.node().status();
@@ -161,21 +183,27 @@ impl Peers {
         if cursors.0 != jobs {
             cursors = Cursors(jobs.to_vec(), BTreeMap::new());
         }
-        let is_peer = |one: &&kinfolio_node::MemberStatus| {
-            one.id != status.device.id && one.role != Role::Bucket && !one.first_release
+        // The backup and devices with the first release have no findings.
+        let is_peer = |member: &&kinfolio_node::MemberStatus| {
+            member.id != status.device.id && member.role != Role::Bucket && !member.first_release
         };
         let members: Vec<_> = status.members.iter().filter(is_peer).collect();
         self.peers
             .retain(|device, _| members.iter().any(|member| member.id == *device));
-        let mut is_complete = true;
+        let mut have_all_answered = true;
         for member in members {
-            let numbers = (
-                self.number,
-                state.served.lock().heard.get(&member.id.0[..]).cloned(),
+            let news_numbers = (
+                self.news_number,
+                state
+                    .served
+                    .lock()
+                    .news_numbers_heard
+                    .get(&member.id.0[..])
+                    .cloned(),
             );
             let plan = match self.peers.get(&member.id) {
                 _ if !member.reachable => None,
-                Some(Peer::Answered(_, known)) if *known == numbers => continue,
+                Some(Peer::Answered(_, known)) if *known == news_numbers => continue,
                 _ => {
                     self.copy_from(
                         recognizer,
@@ -185,9 +213,9 @@ impl Peers {
                     .await?
                 }
             };
-            is_complete &= plan.is_some() || !member.reachable;
+            have_all_answered &= plan.is_some() || !member.reachable;
             let peer = match (plan, self.peers.get(&member.id)) {
-                (Some(plan), _) => Peer::Answered(plan, numbers),
+                (Some(plan), _) => Peer::Answered(plan, news_numbers),
                 (None, Some(Peer::Away(_))) => continue,
                 (None, _) => Peer::Away(Instant::now()),
             };
@@ -200,10 +228,11 @@ impl Peers {
             }
         }
         self.cursors = Some(cursors);
-        Ok(is_complete)
+        Ok(have_all_answered)
     }
 
-    /// Copies the new findings of a device. Returns its plan; `None` if it does not answer.
+    /// Copies the new findings of `device`, and advances `cursor`. Returns the device's plan, or `None` if the device
+    /// gave no usable answer.
     async fn copy_from(
         &self,
         recognizer: &Recognizer,
@@ -225,10 +254,11 @@ impl Peers {
             }
             let here = recognizer.clone();
             let used = recognizer
-                .read(move |view| keep(&here, view, &frames))
+                .read(move |view| store_received(&here, view, &frames))
                 .await?;
             if used == 0 {
-                // Its file has changed under the same generation, as after a restore of its disk.
+                // No record starts at the cursor, so the device's log has changed under the same generation, as after a
+                // restore of its disk. Start again from the beginning next time.
                 *cursor = Cursor::default();
                 return Ok(None);
             }
@@ -242,6 +272,7 @@ impl Peers {
         }
     }
 
+    /// Sends one request, as [`serve`] describes it. Returns `None` after any failure.
     async fn ask(
         &self,
         recognizer: &Recognizer,
@@ -251,16 +282,19 @@ impl Peers {
         let id = [
             &cursor.generation[..],
             &recognizer.device().0,
-            &self.number.to_be_bytes(),
+            &self.news_number.to_be_bytes(),
         ]
         .concat();
         let file = FileKind::Findings.file(id.try_into().ok()?);
         let opening = recognizer.node().fetch(device, file, cursor.offset);
-        let opened = tokio::time::timeout(TIMEOUT, opening).await.ok()?.ok()?;
+        let opened = tokio::time::timeout(ANSWER_TIMEOUT, opening)
+            .await
+            .ok()?
+            .ok()?;
         postcard::from_bytes(&read_whole(opened, 2 * PIECE_BYTES).await?).ok()
     }
 
-    /// The offers of the others.
+    /// The offer that each answering device has made for itself.
     pub(crate) fn offers(&self) -> Plan {
         let offers = self.peers.iter().filter_map(|(device, peer)| match peer {
             Peer::Answered(plan, _) => Some((device.0, plan.get(&device.0)?.clone())),
@@ -269,8 +303,9 @@ impl Peers {
         offers.collect()
     }
 
-    /// How long to wait at most before working by this plan; zero if all have agreed.
-    pub(crate) fn wait_for(&mut self, plan: &Plan) -> Duration {
+    /// How much longer to wait before working under `plan`. It is zero if all devices agree and none has just left, and
+    /// once [`AGREEMENT_TIMEOUT`] has passed.
+    pub(crate) fn time_to_wait(&mut self, plan: &Plan) -> Duration {
         let disagrees = |(device, peer): (&DeviceId, &Peer)| match peer {
             Peer::Answered(other, _) => plan.contains_key(&device.0) && other != plan,
             Peer::Away(_) => false,
@@ -283,20 +318,22 @@ impl Peers {
         });
         let latest = away.chain(self.disagree_since).max();
         latest.map_or(Duration::ZERO, |since| {
-            PATIENCE.saturating_sub(since.elapsed())
+            AGREEMENT_TIMEOUT.saturating_sub(since.elapsed())
         })
     }
 }
 
-/// Stores the records of another device, except those of purged photos. Returns how many bytes they had.
-fn keep(recognizer: &Recognizer, view: &View, frames: &[u8]) -> Result<usize> {
+/// Stores the records in `frames`, which another device has sent, and returns the length of the intact frames. Records
+/// of purged photos are dropped. Records of unknown photos are stored, because findings can arrive before the photo
+/// does.
+fn store_received(recognizer: &Recognizer, view: &View, frames: &[u8]) -> Result<usize> {
     let (records, used) = store::decode(frames);
-    let mut kept = Vec::new();
+    let mut accepted = Vec::new();
     for record in records {
         if view.contains_unpurged(&record.photo)? || !view.contains(&record.photo)? {
-            kept.push(record);
+            accepted.push(record);
         }
     }
-    recognizer.state.store.add(kept)?;
+    recognizer.state.store.add(accepted)?;
     Ok(used)
 }

@@ -1,7 +1,8 @@
-//! Keeps the groups of faces up to date.
+//! Keeps the groups of faces up to date. A group is what the page *People* shows as one person.
 //!
-//! Clustering can take long, and runs in the background after new findings. Decisions are applied when the groups are
-//! read, so they show as soon as the catalogue has them.
+//! Groups are made in two steps. *Clustering* puts similar faces together. It can take long, so a worker runs it in the
+//! background after new findings. Then people's decisions, such as "this is Anna", are applied to the clusters. That
+//! step runs when the groups are read, so a new name shows as soon as the catalogue has it.
 
 use std::collections::HashMap;
 use std::sync::{Arc, LazyLock};
@@ -22,42 +23,50 @@ use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
 use crate::Recognizer;
-use crate::changed::Seen;
+use crate::changed::CatalogPosition;
 use crate::store::Found;
 
-/// After this many new faces the progress of clustering is saved, so that the next start is quick.
+/// The clusters are saved whenever the number of faces has changed by this much, so that the next start is quick.
 const SAVED_EVERY: usize = 1_000;
-/// How long searches and photos wait for the first clusters, before they go on without them.
-const PATIENCE: Duration = Duration::from_secs(2);
+/// After a start, searches and the details of a photo wait this long for the first clusters, and then go on without
+/// faces.
+const FIRST_CLUSTERING_TIMEOUT: Duration = Duration::from_secs(2);
 
 #[derive(Default)]
 pub(crate) struct Grouping {
     clustering: Mutex<Clustering>,
     shown: Mutex<Shown>,
-    /// Cancelled once the faces were clustered for the first time.
+    /// Signals that the first clustering has finished. "Cancelled" here only means that the signal is set.
     ready: CancellationToken,
 }
 
 #[derive(Default)]
 struct Clustering {
     clusters: Clusters,
-    /// The version of the findings that was clustered last.
+    /// The `faces_version` of the findings that were clustered last. `None` before the first clustering.
     version: Option<u64>,
+    /// The number of faces in the file `clusters`.
     saved_faces: usize,
 }
 
+/// The result of the last clustering, and the groups that follow from it. It has a lock of its own, so that the groups
+/// can be read while the next clustering runs.
 #[derive(Default)]
 struct Shown {
-    /// In the order in which they were made, so that new ones are at the end.
+    /// The findings about faces, in the order in which they were made. New faces thus come last, and clustering can
+    /// continue where it stopped.
     records: Vec<(FileHash, Arc<Found>)>,
+    /// The cluster of each face in `records`, in the same order.
     clusters: Vec<usize>,
-    /// `None` for photos that are not in the timeline.
+    /// The names and decisions of each photo in `records`. The value is `None` for a photo that is not in the timeline.
     people: HashMap<FileHash, Option<Arc<PeopleInPhoto>>>,
-    seen: Seen,
+    /// The state of the catalogue that `people` reflects.
+    seen: CatalogPosition,
+    /// The cached groups. A change of clusters or decisions resets it to `None`.
     groups: Option<Arc<Groups>>,
 }
 
-/// Clusters new faces, and tells the listeners about all new findings.
+/// The worker that clusters new faces. It also notifies the listener of new findings of any job.
 pub(crate) struct Regrouping;
 
 impl Worker<Recognizer> for Regrouping {
@@ -72,14 +81,15 @@ impl Worker<Recognizer> for Regrouping {
 
     async fn round(&mut self, recognizer: &Recognizer) -> Result<Next> {
         let here = recognizer.clone();
-        let began = Instant::now();
+        let started = Instant::now();
         let has_findings =
             move || cluster(&here).map(|()| here.state.store.path("findings").exists());
         if recognizer.tasks().blocking(has_findings).await? {
-            recognizer.tell();
+            recognizer.notify_listener();
         }
-        // In a large library this must not take most of the time of the analysis.
-        sleep(began.elapsed() * 4).await;
+        // Rest four times as long as the clustering took. In a large library it would otherwise take most of the time
+        // from the analysis.
+        sleep(started.elapsed() * 4).await;
         Ok(Next::Change)
     }
 }
@@ -102,23 +112,25 @@ pub(crate) async fn groups(recognizer: &Recognizer) -> Result<Arc<Groups>> {
     recognizer.tasks().blocking(read).await
 }
 
-/// The current groups, or none if that takes long.
+/// Like [`groups`], but returns no groups if the first clustering takes longer than [`FIRST_CLUSTERING_TIMEOUT`].
 pub(crate) async fn groups_if_ready(recognizer: &Recognizer) -> Result<Arc<Groups>> {
     let grouping = &recognizer.state.grouping;
     if grouping.ready.is_cancelled() {
         return groups(recognizer).await;
     }
     let soon = async {
+        // A clustering is running, so wait for its signal instead of blocking a thread on its lock.
         if grouping.clustering.is_locked() {
             grouping.ready.cancelled().await;
         }
         groups(recognizer).await
     };
-    tokio::time::timeout(PATIENCE, soon)
+    tokio::time::timeout(FIRST_CLUSTERING_TIMEOUT, soon)
         .await
         .unwrap_or_else(|_| Ok(Arc::default()))
 }
 
+/// Clusters the faces if the findings have changed, and publishes the result in [`Grouping::shown`]. It blocks.
 fn cluster(recognizer: &Recognizer) -> Result<()> {
     let state = &recognizer.state;
     let mut clustering = state.grouping.clustering.lock();
@@ -137,7 +149,7 @@ fn cluster(recognizer: &Recognizer) -> Result<()> {
     drop(contents);
     let clusters = clustering.of(recognizer, &records);
 
-    // Many photos are read while the last groups are still in use.
+    // Read the people of the new photos without the lock on `shown`, so that the last groups stay readable meanwhile.
     let view = recognizer.projection().view();
     let shown = state.grouping.shown.lock();
     let new: Vec<_> = records
@@ -150,9 +162,11 @@ fn cluster(recognizer: &Recognizer) -> Result<()> {
         .map(|(photo, _)| Ok((*photo, people(&view, photo)?)));
     let people: Vec<_> = people.collect::<Result<_>>()?;
 
-    let seen = Seen::at(&view);
+    let seen = CatalogPosition::at(&view);
     let mut shown = state.grouping.shown.lock();
     shown.people.extend(people);
+    // A reader may have moved `shown` past `view` meanwhile. Go back to `view`, so that the next reader applies the
+    // changes since then to the new photos too.
     if shown.records.is_empty() || shown.seen.is_after(&seen) {
         shown.seen = seen;
     }
@@ -166,6 +180,7 @@ fn cluster(recognizer: &Recognizer) -> Result<()> {
 }
 
 impl Clustering {
+    /// The cluster of each face in `records`. The first call resumes from the saved clusters.
     fn of(&mut self, recognizer: &Recognizer, records: &[(FileHash, Arc<Found>)]) -> Vec<usize> {
         let faces = records.iter().flat_map(|(photo, found)| {
             found
@@ -181,6 +196,7 @@ impl Clustering {
             self.clusters.resume(&saved.unwrap_or_default(), &faces);
         }
         let clusters = self.clusters.of(&faces);
+        debug_assert_eq!(clusters.len(), faces.len(), "each face is in one cluster");
         if faces.len().abs_diff(self.saved_faces) >= SAVED_EVERY
             || (faces.len() >= SAVED_EVERY && !path.exists())
         {
@@ -193,9 +209,10 @@ impl Clustering {
 }
 
 impl Shown {
+    /// The groups with the decisions in `view`. They are computed again only after a change.
     fn groups(&mut self, view: &View) -> Result<Arc<Groups>> {
         if !self.seen.is_at(view) {
-            self.follow(view)?;
+            self.catch_up(view)?;
         }
         let groups = self.groups.get_or_insert_with(|| {
             let mut rest = self.clusters.as_slice();
@@ -216,14 +233,15 @@ impl Shown {
         Ok(Arc::clone(groups))
     }
 
-    fn follow(&mut self, view: &View) -> Result<()> {
+    /// Reads the names and decisions of the changed photos again, and drops the cached groups if any differ.
+    fn catch_up(&mut self, view: &View) -> Result<()> {
         let mut changed = self.seen.changed(view)?;
-        // A rename does not change the photos on which the person was rejected.
+        // Renaming a person does not list the photos with "not this person" as changed, so always read those again.
         let rejects = |people: &PeopleInPhoto| {
             people
                 .marks
                 .iter()
-                .any(|one| matches!(one.0.verdict, Verdict::IsNot(_)))
+                .any(|(mark, _)| matches!(mark.verdict, Verdict::IsNot(_)))
         };
         let rejecting = self
             .people
@@ -238,12 +256,15 @@ impl Shown {
                 }
             }
         }
-        self.seen = Seen::at(view);
+        self.seen = CatalogPosition::at(view);
         Ok(())
     }
 }
 
-/// What is recorded about the people in a photo of the timeline. Regions from its files count as the first decisions.
+/// The names and the decisions about faces of a photo. Returns `None` if the photo is not in the timeline.
+///
+/// Face regions that another program wrote into the photo's XMP count as the oldest decisions, so any decision in
+/// Kinfolio overrides them.
 fn people(view: &View, photo: &FileHash) -> Result<Option<Arc<PeopleInPhoto>>> {
     /// Most photos share this value.
     static NOBODY: LazyLock<Arc<PeopleInPhoto>> = LazyLock::new(Arc::default);

@@ -1,7 +1,16 @@
-//! Recognises faces, things and text, once per household. `docs/reference/organising.md` explains it.
+//! Recognises faces, things and text in photos, on the household's own devices. `docs/reference/organising.md`
+//! describes it for users, and the crate `vision` has the models.
 //!
-//! Findings stay out of the ledger: each device stores them, and copies those of the others. What people decide about
-//! faces is in the ledger. The groups of faces are computed from both.
+//! A *job* is one kind of analysis: faces, things, text, or scenes, which serves searches by description. *Findings*
+//! are the result of one job for one photo. An *embedding* is a vector by which two faces or pictures are compared.
+//!
+//! - `analysing` runs the models on this device's share of the photos. Each photo is analysed once per household.
+//! - `store` keeps the findings in a file. They stay out of the ledger, because they are large and can be computed
+//!   again.
+//! - `exchange` copies findings between devices, and lets the devices agree on their shares.
+//! - [`decisions`] writes what people decide about faces, such as names, into the ledger.
+//! - `grouping` computes the groups of faces from findings and decisions, and [`people`] presents them to the app.
+//! - `search` answers queries from the findings, and [`download`] fetches missing models.
 
 mod analysing;
 mod changed;
@@ -35,22 +44,24 @@ pub use exchange::serve;
 pub use status::{JobStatus, Pause, Status, status};
 pub use switches::switch;
 
-/// The state of recognition on this device.
+/// The state of recognition on this device. It is separate from [`Recognizer`], because the node needs it to answer
+/// other devices before the rest of the library is open.
 pub struct State {
     models: Models,
     pub(crate) store: store::Store,
-    /// Wakes the work.
+    /// Wakes the worker that analyses photos.
     pub(crate) news: watch::Sender<()>,
+    /// What the analysis shares with the code that answers other devices.
     served: Mutex<exchange::Served>,
     activity: Mutex<status::Activity>,
-    /// Locked before the contents of the store.
+    /// The photos to analyse. To avoid a deadlock, lock this before the contents of the store.
     pictures: Mutex<changed::Pictures>,
     grouping: grouping::Grouping,
     downloads: download::Downloads,
 }
 
 impl State {
-    /// Reads nothing yet.
+    /// Creates the state for a library's folder. Findings and models are not read until they are needed.
     pub fn new(layout: &Layout) -> Self {
         Self {
             models: Models::new(model_folders(layout)),
@@ -65,7 +76,8 @@ impl State {
     }
 }
 
-/// Where models are looked for. What people have added comes before what was installed with the program.
+/// The folders in which models are looked for, in this order: the library's own, `$KINFOLIO_MODELS`, and those that
+/// were installed with the program.
 pub fn model_folders(layout: &Layout) -> Vec<PathBuf> {
     let mut folders = vec![layout.models()];
     folders.extend(kinfolio_environment::variable("KINFOLIO_MODELS").map(PathBuf::from));
@@ -77,7 +89,7 @@ pub fn model_folders(layout: &Layout) -> Vec<PathBuf> {
     folders
 }
 
-/// Recognition in an open library; clones share it.
+/// The handle of this feature in an open library. Clones share the state.
 #[derive(Clone, derive_more::Deref)]
 pub struct Recognizer {
     #[deref]
@@ -90,7 +102,8 @@ pub struct Recognizer {
 }
 
 impl Recognizer {
-    /// The work pauses while `is_importing`. `listener` hears of new findings and of pauses.
+    /// Creates the handle, and starts nothing yet. The analysis pauses while `is_importing` returns true. `listener` is
+    /// called when there are new findings, or when a pause or a download changes.
     pub fn new(
         core: Core,
         state: Arc<State>,
@@ -109,7 +122,8 @@ impl Recognizer {
         }
     }
 
-    /// The same recognition, with or without hidden photos. They are never analysed, and their faces are in no group.
+    /// A handle that knows hidden photos, or does not. Either way, hidden photos are never analysed, and their faces
+    /// are in no group.
     #[must_use]
     pub fn showing_hidden(&self, shows_hidden: bool) -> Self {
         Self {
@@ -118,14 +132,15 @@ impl Recognizer {
         }
     }
 
-    /// Starts the background work of a device.
+    /// Starts the workers that analyse photos, group faces and download models.
     pub fn start(&self) {
         worker::start(self, analysing::Analysing::new(self));
         worker::start(self, grouping::Regrouping);
         download::start(self);
     }
 
-    fn tell(&self) {
+    /// Tells the listener that something has changed which the app shows.
+    fn notify_listener(&self) {
         (self.listener)(());
     }
 }

@@ -1,16 +1,21 @@
-//! Estimates how long the analysis will take, from the speed of its last minutes.
+//! Estimates how long the analysis will take, for the time left that *Settings* shows.
+//!
+//! The estimate is a moving average of this device's recent speed. Work is measured in units of one photo's faces, so
+//! the speed of one job also gives an estimate for the jobs that have not begun.
 
 use std::time::Duration;
 
 use kinfolio_vision::Job;
 
-/// The weight of a round halves after this much further work. A parent's few clicks then hardly change the estimate.
+/// The weight of a round halves after this many seconds of further work. A short slowdown, as when somebody uses the
+/// app, then hardly changes the estimate.
 const HALF_LIFE_SECONDS: f64 = 60.0;
 
-/// The first rounds also load the models, so they would give far too long a time.
+/// No estimate is given before this much work. The first rounds also load the models, and would give far too long a
+/// time.
 const MEASURED_SECONDS_MIN: f64 = 6.0;
 
-/// How long a job takes for a photo, compared with faces. That gives an estimate for a job that has not begun.
+/// How long a job takes for one photo, as a multiple of the time for faces.
 fn effort(job: Job) -> f64 {
     match job {
         Job::Faces => 1.0,
@@ -20,7 +25,8 @@ fn effort(job: Job) -> f64 {
     }
 }
 
-/// The recent work of this device.
+/// The time that this device has recently worked and the [`effort`] that it got done. Both sums decay with
+/// [`HALF_LIFE_SECONDS`].
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Pace {
     seconds: f64,
@@ -28,14 +34,15 @@ pub(crate) struct Pace {
 }
 
 impl Pace {
-    /// Notes that a round has done this many photos.
+    /// Records that a round has analysed this many photos in this time.
     pub(crate) fn note(&mut self, job: Job, photos: u32, time: Duration) {
-        let kept = 0.5_f64.powf(time.as_secs_f64() / HALF_LIFE_SECONDS);
-        self.seconds = self.seconds * kept + time.as_secs_f64();
-        self.effort = self.effort * kept + effort(job) * f64::from(photos);
+        let decay = 0.5_f64.powf(time.as_secs_f64() / HALF_LIFE_SECONDS);
+        self.seconds = self.seconds * decay + time.as_secs_f64();
+        self.effort = self.effort * decay + effort(job) * f64::from(photos);
     }
 
-    /// How long this device would need for these photos. `None` until it has worked for a while.
+    /// How long this device would need for this many photos. Returns `None` until it has worked for
+    /// [`MEASURED_SECONDS_MIN`], and if it has finished no photo.
     pub(crate) fn time_for(self, job: Job, photos: u64) -> Option<Duration> {
         let seconds = photos as f64 * effort(job) * self.seconds / self.effort;
         Duration::try_from_secs_f64(seconds)

@@ -1,4 +1,7 @@
-//! People and their faces as the app shows them, what was recognised in one photo, and birthdays.
+//! What the API's routes read about people: the list of people, one person's faces, the picture of a face, and
+//! everything that was recognised in one photo. It also sets birthdays.
+//!
+//! The groups of faces come from `grouping`. To name or regroup faces, see [`decisions`](crate::decisions).
 
 use std::collections::BTreeMap;
 
@@ -25,21 +28,21 @@ use crate::{Recognizer, grouping};
 
 /// The edge of a face's picture in pixels.
 const FACE_PX: u32 = 192;
-/// The edge of that picture, in heights of the face.
+/// The edge of that picture, as a multiple of the longer side of the face's rectangle.
 const FACE_MARGIN: f32 = 1.5;
 
 /// A person, with or without a name.
 #[derive(Clone, Debug)]
 pub struct Person {
-    /// Their group.
+    /// The person's name, or the number of a group without a name.
     pub id: GroupId,
     /// Number of photos with their name or their face.
     pub photos: u64,
     /// Number of their faces that nobody has confirmed.
     pub suggestions: u64,
-    /// The face that stands for them.
+    /// The face that is shown for the person.
     pub cover: Option<Member>,
-    /// Whether they are hidden.
+    /// Whether somebody has hidden this group from the page *People*.
     pub is_hidden: bool,
     /// When they were born.
     pub birthday: Option<Birthday>,
@@ -58,6 +61,7 @@ impl Person {
     }
 }
 
+/// Every person whose name is on a photo, including those of whom no face was found.
 fn named(view: &View, groups: &Groups) -> Result<Vec<Person>> {
     let birthdays = view.birthdays()?;
     let none = Group::default();
@@ -77,7 +81,8 @@ fn named(view: &View, groups: &Groups) -> Result<Vec<Person>> {
     Ok(people.collect())
 }
 
-/// All people with names, then the groups that are worth naming. Those with the most photos come first.
+/// All people with names, then the unnamed groups that are worth naming. Within each part, those with the most photos
+/// come first.
 ///
 /// # Errors
 /// The catalogue or the findings cannot be read.
@@ -125,7 +130,7 @@ pub struct Recognised {
     pub things: Vec<&'static Thing>,
     /// Its text.
     pub text: String,
-    /// How many months old its people were, where that is known.
+    /// The age of each person in months when the photo was taken, for those whose birthday is known.
     pub ages: BTreeMap<String, u32>,
     /// Whether similar photos can be searched for.
     pub is_comparable: bool,
@@ -158,28 +163,29 @@ pub async fn in_photo(recognizer: &Recognizer, photo: &PhotoFile) -> Result<Reco
             .filter_map(|name| Some((name.to_owned(), birthdays.get(name)?.months_old(taken)?)))
             .collect();
         let contents = here.state.store.contents()?;
-        let [seen, read] = [Job::Things, Job::Text].map(|job| contents.entry(job, &id));
+        let [of_things, of_text] = [Job::Things, Job::Text].map(|job| contents.entry(job, &id));
         let described = contents.get(Job::Scenes, ModelId::built_in(), &id);
-        let all = || seen.into_iter().chain(described);
+        let all = || of_things.into_iter().chain(described);
         let is_seen = |thing: &&Thing| {
             all()
-                .flat_map(|seen| &seen.found.things)
+                .flat_map(|entry| &entry.found.things)
                 .any(|id| id == thing.id)
         };
         Ok(Recognised {
             faces,
             things: things::all().iter().filter(is_seen).collect(),
-            text: read
-                .map(|read| read.found.text.to_string())
+            text: of_text
+                .map(|entry| entry.found.text.to_string())
                 .unwrap_or_default(),
             ages,
-            is_comparable: seen.is_some_and(|seen| seen.has_embedding),
+            is_comparable: of_things.is_some_and(|entry| entry.has_embedding),
         })
     };
     recognizer.read(read).await
 }
 
-/// A square JPEG of a face.
+/// A square JPEG of the face at `area` in the photo `id`. For a photo it is cut from the preview. For a video it is the
+/// portrait that was stored with the findings.
 ///
 /// # Errors
 /// The photo is unknown, or has no preview.
@@ -217,7 +223,8 @@ pub async fn picture(recognizer: &Recognizer, id: FileHash, area: Area) -> Resul
     Ok(recognizer.tasks().blocking(draw).await?.into())
 }
 
-/// The square that shows a face in a picture of this size.
+/// The square crop that shows the face at `area` with a margin, in a picture of this size in pixels. Near an edge, the
+/// square is moved to stay inside the picture.
 pub(crate) fn square_around(area: Area, (width, height): (u32, u32)) -> Crop {
     let width = width.max(1) as f32;
     let height = height.max(1) as f32;
@@ -272,7 +279,7 @@ pub async fn set_birthday(
         .await?
         .value
         .iter()
-        .any(|one| one.name == label)
+        .any(|known| known.name == label)
     {
         return Err(LibraryError::LabelUnknown { list, label });
     }

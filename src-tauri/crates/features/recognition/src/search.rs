@@ -1,4 +1,12 @@
-//! Answers what a search asks about faces, things, text and descriptions.
+//! Answers the parts of a search that need findings: suggested people, things, text, similar photos and descriptions.
+//! It implements the core's service [`Findings`], through which Tidy up and highlights also learn about faces and
+//! documents.
+//!
+//! The index does not hold findings. For `person:anna thing:dog`, the query asks this module for each term, as an
+//! [`Asked`], and gets a list of photos back.
+//!
+//! A search can decide what a link shows, so excluding must err on the safe side. `-about:beach` also excludes the
+//! photos that are not analysed yet, because any of them may show a beach.
 
 use std::collections::{BTreeMap, HashSet};
 use std::sync::{Arc, LazyLock};
@@ -16,24 +24,25 @@ use crate::error::RecognitionError;
 use crate::store::{Found, Results};
 use crate::{Recognizer, State, grouping, switches};
 
-/// Most photos that a search by similarity finds.
+/// A search by similarity finds at most this many photos.
 const SIMILAR_MAX: usize = 100;
-/// The similarity from which a picture is like another. One in a hundred pairs of unrelated pictures reaches it.
-const ALIKE: f32 = 0.4;
+/// The least similarity at which two pictures count as alike. One in a hundred pairs of unrelated pictures reaches it.
+const SIMILARITY_MIN: f32 = 0.4;
 
 #[async_trait]
 impl Findings for Recognizer {
     async fn add_to(&self, mut query: Query, text: &str) -> Result<Query> {
-        let mut is_asked = false;
+        let mut needs_findings = false;
         let mut needs_groups = false;
-        let mut excludes = false;
+        let mut needs_unanalysed = false;
+        // A dry run on a copy shows what the query needs, so that most searches need no findings at all.
         query.clone().recognise::<LibraryError>(&mut |asked| {
-            is_asked = true;
+            needs_findings = true;
             needs_groups |= matches!(asked, Asked::Person(..));
-            excludes |= matches!(asked, Asked::Unanalysed);
+            needs_unanalysed |= matches!(asked, Asked::Unanalysed);
             Ok(Vec::new())
         })?;
-        if !is_asked {
+        if !needs_findings {
             return Ok(query);
         }
         let groups = if needs_groups {
@@ -45,25 +54,30 @@ impl Findings for Recognizer {
         let text = text.to_owned();
         let add = move || {
             let state = &here.state;
-            // A model that people have added keeps its released meaning.
-            let open = || {
-                if excludes && !state.models.has_own_scenes() {
+            // With a model that people have added, `-about:` does not exclude unanalysed photos. Released versions
+            // behave so, and stored searches must keep their meaning.
+            let find_unanalysed = || {
+                if needs_unanalysed && !state.models.has_own_scenes() {
                     unanalysed(state, &here.projection().view())
                 } else {
                     Ok(Vec::new())
                 }
             };
-            // Findings come and go during the search, so it looks before and after.
-            let open_before = open()?;
+            // Findings can arrive or be deleted during the search. A photo counts as unanalysed if it is so before or
+            // after the descriptions are matched.
+            let unanalysed_before = find_unanalysed()?;
             query.recognise(&mut |asked| match asked {
                 Asked::Person(pattern, true) => Ok(suggested(&groups, pattern)),
                 Asked::Person(pattern, false) => {
                     without_videos(&here.view(), suggested(&groups, pattern))
                 }
-                Asked::Thing(pattern, with_built_in) => of_things(state, pattern, with_built_in),
+                Asked::Thing(pattern, with_built_in) => {
+                    showing_thing(state, pattern, with_built_in)
+                }
                 Asked::Text(pattern) => {
                     matching(state, Job::Text, |found| pattern.is_in(&found.searchable))
                 }
+                // A hidden photo gives the same error as an unknown one.
                 Asked::Like(photo) if here.view().is_hidden(&photo)? => {
                     Err(RecognitionError::NotCompared(photo).into())
                 }
@@ -71,7 +85,7 @@ impl Findings for Recognizer {
                 Asked::About(text, is_unlimited, filters) => {
                     about(&here, text, is_unlimited, filters)
                 }
-                Asked::Unanalysed => Ok([open_before.clone(), open()?].concat()),
+                Asked::Unanalysed => Ok([unanalysed_before.clone(), find_unanalysed()?].concat()),
                 Asked::Parts(photos) => parts(&here.view(), photos),
                 Asked::AboutAll
                     if state.store.contents()?.current(Job::Scenes).is_none()
@@ -102,22 +116,22 @@ impl Findings for Recognizer {
             return Ok(Vec::new());
         }
         let has_model = self.state.models.model(job).is_ok();
-        let mut open = photos.to_vec();
+        let mut waiting = photos.to_vec();
         match self.state.store.contents()?.current(job) {
             Some((_, results)) => {
                 // These jobs give an embedding, unless they have given up the photo.
                 let needs_embedding = matches!(job, Job::Things | Job::Scenes);
-                open.retain(|photo| {
+                waiting.retain(|photo| {
                     let entry = results.get(photo);
                     entry.is_none_or(|entry| needs_embedding && !entry.has_embedding)
                 });
             }
             None if has_model => {}
             // No device has the model, so the photos would wait for ever.
-            None => open.clear(),
+            None => waiting.clear(),
         }
         let mut wanted = Vec::new();
-        for photo in open {
+        for photo in waiting {
             let is_video = view
                 .shown_picture(&photo)?
                 .is_some_and(|picture| picture.is_video);
@@ -138,7 +152,7 @@ impl Findings for Recognizer {
         let has_faces = |photo| {
             faces
                 .and_then(|all| all.get(&photo))
-                .is_some_and(|one| !one.found.faces.is_empty())
+                .is_some_and(|entry| !entry.found.faces.is_empty())
         };
         let look = |(photo, found)| Some((photo, look_of(found)?));
         Ok(records(contents.of(Job::Scenes, ModelId::built_in()))
@@ -154,7 +168,7 @@ impl Findings for Recognizer {
         let subject = |photo: &FileHash| {
             let has_faces = faces
                 .and_then(|all| all.get(photo))
-                .is_some_and(|one| !one.found.faces.is_empty());
+                .is_some_and(|entry| !entry.found.faces.is_empty());
             let look = scenes.and_then(|all| look_of(&all.get(photo)?.found));
             (has_faces, look.filter(|_| !has_faces))
         };
@@ -162,6 +176,8 @@ impl Findings for Recognizer {
     }
 }
 
+/// Whether the model for descriptions has named a screenshot or a document. The callers ignore that for a photo with a
+/// face.
 fn look_of(found: &Found) -> Option<Look> {
     let shows = |thing: &str| found.things.iter().any(|id| id == thing);
     shows("screenshot")
@@ -169,6 +185,7 @@ fn look_of(found: &Found) -> Option<Look> {
         .or(shows("document").then_some(Look::Document))
 }
 
+/// All words by which a thing can be searched for, in English and German.
 fn names(thing: &Thing) -> impl Iterator<Item = &'static str> {
     [thing.id, thing.german]
         .into_iter()
@@ -191,6 +208,7 @@ fn without_videos(view: &View, photos: Vec<FileHash>) -> Result<Vec<FileHash>> {
     Ok(kept)
 }
 
+/// The other files of `photos`, such as the videos of Live Photos.
 fn parts(view: &View, photos: &[FileHash]) -> Result<Vec<FileHash>> {
     let mut parts = Vec::new();
     for photo in photos {
@@ -203,8 +221,9 @@ fn parts(view: &View, photos: &[FileHash]) -> Result<Vec<FileHash>> {
     Ok(parts)
 }
 
+/// The photos with an unconfirmed face of a person whose name matches `pattern`.
 fn suggested(groups: &Groups, pattern: &Pattern<'_>) -> Vec<FileHash> {
-    // People with names come first.
+    // The groups are sorted with the named ones first, so `map_while` can stop at the first unnamed group.
     let people = groups
         .all
         .iter()
@@ -218,7 +237,13 @@ fn suggested(groups: &Groups, pattern: &Pattern<'_>) -> Vec<FileHash> {
         .collect()
 }
 
-fn of_things(state: &State, pattern: &Pattern<'_>, with_built_in: bool) -> Result<Vec<FileHash>> {
+/// The photos that show a thing which `pattern` names. If `with_built_in`, the things that the built-in model for
+/// descriptions has named count too.
+fn showing_thing(
+    state: &State,
+    pattern: &Pattern<'_>,
+    with_built_in: bool,
+) -> Result<Vec<FileHash>> {
     let contents = state.store.contents()?;
     let named = contents.current(Job::Things).map(|(_, results)| results);
     let described = contents
@@ -242,6 +267,7 @@ fn of_things(state: &State, pattern: &Pattern<'_>, with_built_in: bool) -> Resul
     Ok(all.filter(shows).map(|(photo, _)| photo).collect())
 }
 
+/// The photos whose findings for `job` satisfy `is_meant`.
 fn matching(state: &State, job: Job, is_meant: impl Fn(&Found) -> bool) -> Result<Vec<FileHash>> {
     let contents = state.store.contents()?;
     Ok(records(contents.current(job).map(|(_, results)| results))
@@ -250,20 +276,22 @@ fn matching(state: &State, job: Job, is_meant: impl Fn(&Found) -> bool) -> Resul
         .collect())
 }
 
+/// All photos for which the built-in model for descriptions has no embedding, including hidden and trashed photos.
 fn unanalysed(state: &State, view: &View) -> Result<Vec<FileHash>> {
     let mut pictures = state.pictures.lock();
-    pictures.follow(view)?;
+    pictures.catch_up(view)?;
     let contents = state.store.contents()?;
     let model = ModelId::built_in();
     // A photo that the model has given up has a record without an embedding, and may show anything.
-    let is_open = |photo: &FileHash| {
+    let lacks_embedding = |photo: &FileHash| {
         let entry = contents.get(Job::Scenes, model, photo);
         entry.is_none_or(|entry| !entry.has_embedding)
     };
     let photos = pictures.all.keys().chain(&pictures.skipped);
-    Ok(photos.copied().filter(is_open).collect())
+    Ok(photos.copied().filter(lacks_embedding).collect())
 }
 
+/// The photos that look most like `photo`, the best first.
 fn like(state: &State, photo: FileHash) -> Result<Vec<FileHash>> {
     let store = &state.store;
     let missing = || RecognitionError::NotCompared(photo);
@@ -275,11 +303,20 @@ fn like(state: &State, photo: FileHash) -> Result<Vec<FileHash>> {
     let wanted = store
         .embedding(Job::Things, model, photo)?
         .ok_or_else(missing)?;
-    let found = store.best(Job::Things, model, ALIKE, |other| wanted.similarity(other))?;
-    Ok(found.iter().take(SIMILAR_MAX).map(|one| one.0).collect())
+    let found = store.best(Job::Things, model, SIMILARITY_MIN, |other| {
+        wanted.similarity(other)
+    })?;
+    Ok(found.iter().take(SIMILAR_MAX).map(|hit| hit.0).collect())
 }
 
-/// Without `is_unlimited`, a model that people have added finds as many photos as in versions before bbfd3aa.
+/// The photos that fit the description `text`, the best first.
+///
+/// With `filters`, the results are guesses, and the cut-off depends on the best photo that passes the filters. Without
+/// them the cut-off is fixed, because the search may be stored or shared: deleting the best photo must not put weaker
+/// ones on a link.
+///
+/// Unless `is_unlimited`, a model that people have added finds at most [`SIMILAR_MAX`] photos, as in versions before
+/// bbfd3aa.
 fn about(
     recognizer: &Recognizer,
     text: &str,
@@ -291,29 +328,31 @@ fn about(
         .models
         .describe(text)
         .map_err(RecognitionError::NoSceneModel)?;
-    // The analysis frees the encoder's memory later.
+    // The text encoder is loaded now. Wake the analysis, which unloads it once it is idle.
     state.news.send_replace(());
+    // No cut-off can be lower than this, so photos with a lower score need not be collected.
     let lowest = description.cut_off(f32::MIN);
-    let score = |one: &[i8]| description.score(one);
+    let score = |embedding: &[i8]| description.score(embedding);
     let mut found = state
         .store
         .best(Job::Scenes, description.model, lowest, score)?;
     if !is_unlimited && description.model != ModelId::built_in() {
         found.truncate(SIMILAR_MAX);
     }
-    let photos = |found: &[(FileHash, f32)]| Vec::from_iter(found.iter().map(|one| one.0));
-    let mut least = description.fixed_cut_off();
+    let photos = |found: &[(FileHash, f32)]| Vec::from_iter(found.iter().map(|hit| hit.0));
+    let mut cut_off_score = description.fixed_cut_off();
     if let Some(filters) = filters {
-        // A hidden photo would give itself away by raising the cut-off.
+        // Ignore hidden photos here. One of them could reveal that it exists by raising the cut-off.
         let view = recognizer.showing_hidden(false).view();
-        let left = filters.among(photos(&found));
-        let first = recognizer
-            .projection()
-            .index
-            .search(&view, &left, Sort::Relevance, None, 1)?;
-        let best = found.iter().find(|one| first.ids.contains(&one.0));
-        least = description.cut_off(best.map_or(0.0, |one| one.1));
+        let filtered = filters.among(photos(&found));
+        let first =
+            recognizer
+                .projection()
+                .index
+                .search(&view, &filtered, Sort::Relevance, None, 1)?;
+        let best = found.iter().find(|hit| first.ids.contains(&hit.0));
+        cut_off_score = description.cut_off(best.map_or(0.0, |hit| hit.1));
     }
-    found.retain(|one| one.1 >= least);
+    found.retain(|hit| hit.1 >= cut_off_score);
     Ok(photos(&found))
 }

@@ -1,4 +1,5 @@
-//! How far recognition is, and what holds it up.
+//! Reports the progress of recognition for *Settings* and `kinfolio recognition`: how many photos each job has
+//! analysed, how long the rest will take, and what holds it up, such as the battery or a missing model.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -23,10 +24,11 @@ pub enum Pause {
     Import,
 }
 
-/// What this process does and has done.
+/// What the analysis in this process is doing and has done. The worker writes it, and [`status`] reads it.
 #[derive(Clone, Default)]
 pub(crate) struct Activity {
     pub(crate) pause: Option<Pause>,
+    /// The number of photos that each job has analysed since the start.
     pub(crate) processed: BTreeMap<Job, u64>,
     pub(crate) cores: usize,
     pub(crate) pace: Pace,
@@ -52,21 +54,24 @@ pub struct JobStatus {
     pub job: Job,
     /// Whether it is switched on.
     pub is_on: bool,
-    /// Pictures that any device has analysed: with this device's model, or else with the one that counts.
+    /// The number of pictures that any device has analysed with this device's model. On a device without a model, it
+    /// counts the results that are shown.
     pub done: u64,
-    /// All pictures, with the videos if the job looks at them.
+    /// The number of pictures to analyse, including videos if the job applies to them.
     pub total: u64,
     /// Pictures that this process has analysed.
     pub processed: u64,
-    /// About how long it takes until this job and those before it are done, while this device works.
+    /// About how long it takes until this job and the jobs before it are done. `None` while this device is not working,
+    /// or has not measured its speed yet.
     pub time_left: Option<Duration>,
-    /// This device's model.
+    /// This device's model for the job, or why it has none.
     pub model: Result<ModelId, VisionError>,
-    /// The names of the devices that have a different one.
+    /// The names of the devices that have another model for this job. They do not share the work with this device.
     pub other_models: Vec<String>,
 }
 
-/// The state of recognition. This also makes the device look for new models.
+/// The current state of recognition. This also wakes the analysis, so that it notices a model that somebody has just
+/// added.
 ///
 /// # Errors
 /// The catalogue or the findings cannot be read.
@@ -88,7 +93,7 @@ fn read(recognizer: &Recognizer, view: &View) -> Result<Status> {
         pace,
     } = state.activity.lock().clone();
     let plan = state.served.lock().plan.clone().unwrap_or_default();
-    state.pictures.lock().follow(view)?;
+    state.pictures.lock().catch_up(view)?;
     let mut all = Vec::new();
     for job in Job::ALL {
         let model = state.models.model(job);
@@ -126,7 +131,7 @@ fn read(recognizer: &Recognizer, view: &View) -> Result<Status> {
             total: pictures
                 .all
                 .values()
-                .filter(|one| job.takes_videos() || !one.is_video)
+                .filter(|picture| job.takes_videos() || !picture.is_video)
                 .count() as u64,
             processed: processed.get(&job).copied().unwrap_or(0),
             time_left: None,

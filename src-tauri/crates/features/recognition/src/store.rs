@@ -1,7 +1,12 @@
-//! The findings of all devices, in a log of [`Record`]s. Other devices copy the log from where they stopped.
+//! Stores the findings of all devices in `recognised/findings`, an append-only log of [`Record`]s. Other devices copy
+//! the log from where they last stopped.
 //!
-//! The log is read when it is first needed. The embeddings of whole pictures are most of it, and few searches need
-//! them, so they stay on disk. The rest is kept in memory.
+//! Two PCs that cannot reach each other may both analyse one photo, and get slightly different results. All devices
+//! must end up with the same record, whichever arrives first, or they would show different groups of faces.
+//! [`Contents::wants`] has the rule for that.
+//!
+//! The log is read when it is first needed. The embeddings of whole pictures make up most of it, and few searches need
+//! them, so they stay on disk. Everything else is kept in memory.
 
 use std::collections::{BTreeMap, HashSet};
 use std::num::NonZero;
@@ -20,20 +25,22 @@ use parking_lot::{MappedMutexGuard, Mutex, MutexGuard};
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 
-/// More threads would only wait for the memory.
+/// How many threads scan the embeddings at most. More threads would only wait for memory.
 const SCAN_THREADS_MAX: usize = 4;
 
-/// The result of one model for one photo.
+/// The result of one model for one photo. It is stored and sent with postcard, so its fields must keep their order.
+/// [`embedding_in`] relies on that order too.
 #[derive(Debug, Serialize, Deserialize)]
 pub(crate) struct Record {
     pub(crate) photo: FileHash,
     pub(crate) job: Job,
     pub(crate) model: ModelId,
-    /// The quarter turns with which the picture was analysed.
+    /// The quarter turns with which the picture was analysed. A photo is analysed again after somebody rotates it.
     pub(crate) turns: u8,
-    /// How many records for other turns came before it. Of two records for the same work, the higher one stays.
+    /// How many records for this photo, job and model came before it. The record with the higher number wins.
     pub(crate) attempt: u32,
-    /// When and where it was computed. Of two records of one attempt, the lesser one stays.
+    /// When it was computed, in Unix milliseconds, and on which device. Of two records with the same `attempt`, the
+    /// earlier one wins.
     pub(crate) made: (i64, [u8; 16]),
     pub(crate) findings: Findings,
     /// For a video, a JPEG of each face. They follow the record in the log, where versions before bbfd3aa ignore them.
@@ -49,6 +56,7 @@ pub(crate) struct Entry {
     pub(crate) made: (i64, [u8; 16]),
     pub(crate) has_embedding: bool,
     pub(crate) found: Arc<Found>,
+    /// Where the whole record is in the log.
     span: Span,
 }
 
@@ -59,11 +67,12 @@ pub(crate) struct Found {
     pub(crate) portraits: Box<[Vec<u8>]>,
     pub(crate) things: Box<[String]>,
     pub(crate) text: Box<str>,
+    /// `text`, prepared for searching.
     pub(crate) searchable: Searchable,
 }
 
 impl Found {
-    /// Most records have none of these, and share one value.
+    /// Records without faces, things and text, which are the majority, all share one empty value to save memory.
     fn of(record: Record) -> Arc<Found> {
         static NOTHING: LazyLock<Arc<Found>> = LazyLock::new(Arc::default);
         let Findings {
@@ -85,11 +94,13 @@ impl Found {
     }
 }
 
-/// The records of one model, at the positions that their photos have in [`Contents::photos`].
+/// The records of one job and model. A photo's index in `entries` is its index in [`Contents::photos`].
 #[derive(Debug, Default)]
 struct Column {
     entries: Vec<Option<Entry>>,
+    /// The number of photos that have an entry.
     count: usize,
+    /// When the model's earliest record was made. The model that started last counts as the newest.
     first_ms: Option<i64>,
 }
 
@@ -105,7 +116,7 @@ impl<'a> Results<'a> {
         self.entries.get(self.photos.get_index_of(photo)?)?.as_ref()
     }
 
-    /// Their order differs between devices.
+    /// All records with their photos. The order differs between devices.
     pub(crate) fn all(self) -> impl Iterator<Item = (&'a FileHash, &'a Entry)> {
         let all = self.photos.iter().zip(self.entries);
         all.filter_map(|(photo, entry)| Some((photo, entry.as_ref()?)))
@@ -118,13 +129,13 @@ pub(crate) struct Contents {
     /// The photos that have any record.
     photos: IndexSet<FileHash>,
     columns: BTreeMap<(Job, ModelId), Column>,
-    /// The last record of the log, whether it is kept or not.
+    /// Where the last record of the log is, even if that record was ignored.
     last: Span,
     /// The jobs whose records are accepted; `None` until the household's switches are known.
     jobs: Option<Vec<Job>>,
-    /// Counts the changes of records about faces.
+    /// Increases whenever the records about faces may have changed, so that `grouping` knows when to cluster again.
     pub(crate) faces_version: u64,
-    /// Whether records were lost, of which the analysis does not know yet.
+    /// Set when the log turns out to have lost records. The analysis resets it, and queues those photos again.
     pub(crate) has_lost: bool,
 }
 
@@ -140,7 +151,9 @@ impl Contents {
         self.of(job, model)?.get(photo)
     }
 
-    /// The results that count: those of the newest model that has done nine tenths of what the best one has.
+    /// The model whose results are shown for a job, and these results. It is the newest model that has at least 90 % as
+    /// many records as the model with the most. So after a change of model, searches keep the old results until the new
+    /// model has nearly caught up.
     pub(crate) fn current(&self, job: Job) -> Option<(ModelId, Results<'_>)> {
         let all = || self.columns.iter().filter(|(key, _)| key.0 == job);
         let most = all().map(|(_, column)| column.count).max()?;
@@ -149,6 +162,7 @@ impl Contents {
         Some((model, self.of(job, model)?))
     }
 
+    /// The record of a photo from the [current](Contents::current) model.
     pub(crate) fn entry(&self, job: Job, photo: &FileHash) -> Option<&Entry> {
         self.current(job)?.1.get(photo)
     }
@@ -157,8 +171,10 @@ impl Contents {
         self.columns.is_empty()
     }
 
+    /// Whether `record` should be stored: its job is switched on, and it is new or beats the known record.
     fn wants(&self, record: &Record) -> bool {
         let known = self.get(record.job, record.model, &record.photo);
+        // The two `made` are swapped on purpose: the higher attempt wins, and within one attempt the earlier record.
         known.is_none_or(|known| (known.attempt, record.made) < (record.attempt, known.made))
             && self
                 .jobs
@@ -166,7 +182,7 @@ impl Contents {
                 .is_none_or(|jobs| jobs.contains(&record.job))
     }
 
-    /// Takes in the next record of the log.
+    /// Applies the next record of the log. A record that cannot be decoded or is not wanted is skipped.
     fn push(&mut self, bytes: &[u8]) {
         self.last = self.last.next(bytes);
         let Some(record) = decode_one(bytes).filter(|record| self.wants(record)) else {
@@ -189,13 +205,14 @@ impl Contents {
     }
 }
 
-/// The findings of this device.
+/// The findings on this device, from all devices. Its methods block.
 pub(crate) struct Store {
     folder: PathBuf,
     /// `None` until the log is read.
     contents: Mutex<Option<Contents>>,
     log: Mutex<Option<AppendLog>>,
-    /// Held while the file changes or is read. Readers of the contents do not wait for the disk.
+    /// Held while the file is changed or read. It is separate from the lock on `contents`, so that readers of the
+    /// contents need not wait for the disk.
     writing: Mutex<()>,
     changes: watch::Sender<()>,
 }
@@ -211,6 +228,7 @@ impl Store {
         }
     }
 
+    /// A receiver that is notified whenever records are added or deleted.
     pub(crate) fn watch(&self) -> watch::Receiver<()> {
         self.changes.subscribe()
     }
@@ -224,23 +242,30 @@ impl Store {
         self.path("findings")
     }
 
+    /// Locks the records in memory. The first call reads the log.
     pub(crate) fn contents(&self) -> Result<MappedMutexGuard<'_, Contents>> {
         let mut contents = self.contents.lock();
         if contents.is_none() {
             let mut read = Contents::default();
-            let log = AppendLog::open(self.log(), |bytes| read.push(bytes), || self.copy_again())?;
+            let log = AppendLog::open(
+                self.log(),
+                |bytes| read.push(bytes),
+                || self.reset_cursors(),
+            )?;
             *self.log.lock() = Some(log);
             *contents = Some(read);
         }
         Ok(MutexGuard::map(contents, Option::get_or_insert_default))
     }
 
-    /// What is lost here must be copied from the other devices again.
-    fn copy_again(&self) -> Result<()> {
+    /// Deletes the cursors of `exchange`, so that all findings are copied from the other devices again. Call it when
+    /// the log has lost records.
+    fn reset_cursors(&self) -> Result<()> {
         self.remove("cursors")
     }
 
     fn with_log<T>(&self, work: impl FnOnce(&mut AppendLog) -> Result<T>) -> Result<T> {
+        // Reading the contents opens the log.
         drop(self.contents()?);
         self.log
             .lock()
@@ -253,7 +278,7 @@ impl Store {
         files::ignore_missing(files::remove_file(&path)).doing("remove", &path)
     }
 
-    /// Stores those of the records that are new, durably.
+    /// Appends the wanted records to the log, durably, and ignores the others.
     pub(crate) fn add(&self, mut records: Vec<Record>) -> Result<()> {
         let _writing = self.writing.lock();
         let contents = self.contents()?;
@@ -270,7 +295,10 @@ impl Store {
         Ok(())
     }
 
-    /// Deletes the records of other jobs, now and from now on, and those of the `purged` photos.
+    /// Deletes the records of all jobs other than `jobs`, and refuses such records from now on. Also deletes the
+    /// records of the `purged` photos.
+    ///
+    /// This rewrites the log, so that the text of a purged letter, for example, does not stay in the file.
     pub(crate) fn keep_only(&self, jobs: &[Job], purged: &[FileHash]) -> Result<()> {
         let _writing = self.writing.lock();
         let mut contents = self.contents()?;
@@ -282,7 +310,7 @@ impl Store {
         }
         let purged: HashSet<_> = purged.iter().collect();
         let faces_version = contents.faces_version + 1;
-        let mut kept = Contents {
+        let mut remaining = Contents {
             jobs: Some(jobs.to_vec()),
             faces_version,
             has_lost: contents.has_lost,
@@ -294,19 +322,22 @@ impl Store {
         let mut last = Span::default();
         AppendLog::read(&self.log(), |bytes| {
             last = last.next(bytes);
-            if decode_one(bytes).is_some_and(|one| kept.wants(&one) && !purged.contains(&one.photo))
+            if decode_one(bytes)
+                .is_some_and(|record| remaining.wants(&record) && !purged.contains(&record.photo))
             {
-                kept.push(bytes);
+                remaining.push(bytes);
                 records.push(bytes.to_vec());
             }
         })?;
+        // The file ends elsewhere than the records in memory do, so it was damaged after it was opened.
         if last != expected {
-            kept.has_lost = true;
-            self.copy_again()?;
+            remaining.has_lost = true;
+            self.reset_cursors()?;
         }
+        // The saved clusters may have faces whose records are being deleted.
         self.remove("clusters")?;
         self.with_log(|log| log.replace(records))?;
-        *self.contents.lock() = Some(kept);
+        *self.contents.lock() = Some(remaining);
         self.changes.send_replace(());
         Ok(())
     }
@@ -341,11 +372,11 @@ impl Store {
         photo: FileHash,
     ) -> Result<Option<Embedding>> {
         let copy = |values: &[i8]| Some(values.to_vec().into());
-        let mut found = self.embeddings(job, model, |one| *one == photo, copy)?;
-        Ok(found.pop().map(|one| one.1))
+        let mut found = self.embeddings(job, model, |other| *other == photo, copy)?;
+        Ok(found.pop().map(|(_, embedding)| embedding))
     }
 
-    /// The photos whose embeddings have at least this score, the best first.
+    /// The photos whose embeddings have a `score` of at least `least`, with their scores, the best first.
     pub(crate) fn best(
         &self,
         job: Job,
@@ -359,7 +390,8 @@ impl Store {
         Ok(found)
     }
 
-    /// What `map` makes of the embeddings of the wanted photos. Each core reads a part of the log.
+    /// Reads the embeddings of the wanted photos from the log, and returns the results of `map` that are not `None`.
+    /// Several threads each read a part of the log.
     fn embeddings<T: Send>(
         &self,
         job: Job,
@@ -380,7 +412,7 @@ impl Store {
             let mut found = Vec::new();
             let mut take = |bytes: &[u8]| {
                 let (photo, values) = embedding_in(bytes, job, model)?;
-                found.extend(map(values).map(|one| (photo, one)));
+                found.extend(map(values).map(|mapped| (photo, mapped)));
                 Some(())
             };
             log.read_spans(spans, |bytes| take(bytes).is_some())
@@ -396,7 +428,7 @@ impl Store {
                     found.extend(
                         thread
                             .join()
-                            .unwrap_or_else(|one| panic::resume_unwind(one))?,
+                            .unwrap_or_else(|payload| panic::resume_unwind(payload))?,
                     );
                 }
                 Ok(found)
@@ -404,7 +436,7 @@ impl Store {
         })
     }
 
-    /// See [`AppendLog::after`].
+    /// The encoded records after `cursor`, for another device. See [`AppendLog::after`].
     pub(crate) fn after(&self, cursor: Cursor, limit: u64) -> Result<(Cursor, Vec<u8>, bool)> {
         let _writing = self.writing.lock();
         self.with_log(|log| log.after(cursor, limit))
@@ -421,15 +453,16 @@ fn encode(record: &Record) -> Vec<u8> {
     encoded.unwrap_or_default()
 }
 
-/// `None` for a job of a later version.
+/// Decodes one record. Returns `None` if that fails, as it does for a job that only a later version knows.
 fn decode_one(bytes: &[u8]) -> Option<Record> {
     let (mut record, rest): (Record, _) = postcard::take_from_bytes(bytes).ok()?;
     record.portraits = postcard::from_bytes(rest).unwrap_or_default();
     Some(record)
 }
 
-/// The photo and the embedding of an encoded [`Record`] of this model. serde would read the ids byte by byte, which
-/// takes longer than comparing the embedding.
+/// The photo and the embedding of an encoded [`Record`]. Returns `None` if the record is from another job or model, or
+/// has no embedding. It parses by hand, because serde would read the ids byte by byte, which takes longer than
+/// comparing the embedding.
 fn embedding_in(bytes: &[u8], job: Job, model: ModelId) -> Option<(FileHash, &[i8])> {
     let (photo, rest) = bytes.split_first_chunk()?;
     let (own_job, rest) = postcard::take_from_bytes::<Job>(rest).ok()?;

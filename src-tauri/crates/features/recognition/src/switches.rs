@@ -1,4 +1,7 @@
-//! Which kinds of recognition the household has switched on.
+//! The household's switches for recognition: which jobs they turn on, and how to change them.
+//!
+//! There are three switches, for faces, things and text. The switch for things also turns on scenes, the job behind
+//! searches by description.
 
 use kinfolio_catalog::people::{Recognition, RecognitionChange};
 use kinfolio_catalog::{FeatureLevel, SettingsChange};
@@ -10,7 +13,7 @@ use kinfolio_vision::Job;
 
 use crate::Recognizer;
 
-/// The EXIF orientation that turns a picture by these quarters.
+/// The EXIF orientation that stands for `turns` quarter turns clockwise.
 pub(crate) fn orientation(turns: u8) -> u8 {
     [1, 6, 3, 8][usize::from(turns % 4)]
 }
@@ -18,7 +21,8 @@ pub(crate) fn orientation(turns: u8) -> u8 {
 /// The order in which the jobs are done. People search for faces and descriptions first.
 pub(crate) const MOST_WANTED_FIRST: [Job; 4] = [Job::Faces, Job::Scenes, Job::Things, Job::Text];
 
-/// The jobs that are switched on. This list is stored with the cursors, so another order would copy all findings again.
+/// The jobs that are switched on. Keep their order: `exchange` stores this list with its cursors, and copies all
+/// findings again when the list differs.
 pub(crate) fn jobs(on: Recognition) -> Vec<Job> {
     let jobs = [
         (Job::Faces, on.faces),
@@ -48,6 +52,7 @@ pub async fn switch(
         },
     )
     .await?;
+    // Delete this device's findings at once. Other devices do so when their analysis sees the new setting.
     let here = recognizer.clone();
     recognizer
         .read(move |view| here.state.store.keep_only(&jobs(view.recognition()?), &[]))

@@ -1,7 +1,8 @@
-//! Counts how often the analysis of a photo was begun and not finished, also across restarts.
+//! Counts how often the analysis of a photo was started and not finished, also across restarts.
 //!
-//! A model is C++ code, and a picture that crashes it ends the whole process. Without this count, the app would crash
-//! on the same photo after every start.
+//! The models run in a C++ library, so a picture that crashes a model ends the whole process. Without this count, the
+//! app would crash on the same photo after every start. An attempt is therefore saved before the model runs, and
+//! forgotten when it succeeds. After [`ATTEMPTS_MAX`] attempts the photo is given up.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
@@ -11,12 +12,13 @@ use kinfolio_core::folder::files::StateFile;
 use kinfolio_vision::Job;
 use parking_lot::{MappedMutexGuard, Mutex, MutexGuard};
 
-/// A photo is given up after this many attempts. One or two can also end by a power cut, or by another photo's crash.
+/// A photo is given up after this many attempts. One would be too few, because a power cut or another photo's crash can
+/// end an attempt too.
 const ATTEMPTS_MAX: u8 = 3;
 
 type Counts = BTreeMap<(Job, FileHash), u8>;
 
-/// All methods block.
+/// The counts of unfinished attempts, and the file that keeps them. All methods block.
 pub(super) struct Attempts {
     file: StateFile<Counts>,
     /// `None` until the file is read.
@@ -26,7 +28,9 @@ pub(super) struct Attempts {
 #[derive(Default)]
 struct State {
     counts: Counts,
+    /// The attempts that this process has started and not ended.
     running: BTreeSet<(Job, FileHash)>,
+    /// Set by [`Attempts::close`]. No further attempts are counted then.
     is_closed: bool,
 }
 
@@ -38,12 +42,13 @@ impl Attempts {
         }
     }
 
-    /// Whether an earlier attempt has failed. Such a photo is analysed alone, so that a further crash is its own.
+    /// Whether an earlier attempt on this photo did not finish. Such a photo is analysed alone, so that a further crash
+    /// can only be its own.
     pub(super) fn is_suspect(&self, job: Job, photo: FileHash) -> bool {
         self.state().counts.contains_key(&(job, photo))
     }
 
-    /// Counts an attempt. Returns false instead if the photo has had all of them.
+    /// Counts and saves an attempt. Returns false instead if the photo has used up its attempts.
     pub(super) fn begin(&self, job: Job, photo: FileHash) -> bool {
         let state = &mut *self.state();
         if state.counts.get(&(job, photo)) >= Some(&ATTEMPTS_MAX) {
@@ -62,7 +67,7 @@ impl Attempts {
         self.state().running.remove(&(job, photo));
     }
 
-    /// Forgets the attempts of a photo that is done, or that has failed for a reason outside of it.
+    /// Forgets the attempts of a photo that is done, or whose failure was not the photo's fault.
     pub(super) fn forget(&self, job: Job, photo: FileHash) {
         let mut state = self.state();
         state.running.remove(&(job, photo));
@@ -71,7 +76,7 @@ impl Attempts {
         }
     }
 
-    /// Forgets all attempts. Call it when no photo is open: another device has done them, or they are deleted.
+    /// Forgets all attempts. Call it when the backlog is empty: the counted photos are then analysed or deleted.
     pub(super) fn forget_all(&self) {
         let counts = &mut self.state().counts;
         if !counts.is_empty() {
@@ -80,8 +85,8 @@ impl Attempts {
         }
     }
 
-    /// Takes back the running attempts, because the app is quitting and may not wait for them. Otherwise three short
-    /// starts on a slow PC would give up a long video.
+    /// Stops counting, and takes back the running attempts, because the app is quitting and may not wait for them.
+    /// Otherwise, opening and closing the app three times on a slow PC would give up a long video.
     pub(super) fn close(&self) {
         let Some(state) = &mut *self.state.lock() else {
             return;

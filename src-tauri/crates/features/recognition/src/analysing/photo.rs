@@ -1,4 +1,8 @@
-//! Does one job on one photo, and stores the findings.
+//! Runs one job on one photo or video, and stores the findings. The worker in [`analysing`](super) calls [`analyse`]
+//! for each photo of its share.
+//!
+//! A photo is analysed from its large preview, and a video from a few frames. If another file with the same picture has
+//! findings already, such as the version from before a program added a tag, those are copied instead.
 
 use std::sync::Arc;
 
@@ -18,7 +22,8 @@ use crate::{Recognizer, videos};
 /// The model that did a job, what it found, and for a video a JPEG of each face.
 type Analysed = (ModelId, Findings, Vec<Vec<u8>>);
 
-/// Returns whether the photo is done. If not, it is tried again later.
+/// Returns whether the photo now has findings for `job`. If not, the caller tries it again later. An error, such as a
+/// full disk, is not about this photo, and fails the whole round.
 pub(super) async fn analyse(
     recognizer: &Recognizer,
     attempts: &Arc<Attempts>,
@@ -41,16 +46,16 @@ pub(super) async fn analyse(
         let Some(file) = view.photo(&photo)? else {
             return Ok(false);
         };
-        let known = of_same_picture(&here, &view, job, &file)?;
+        let known = findings_of_same_picture(&here, &view, job, &file)?;
         // An old view keeps the catalogue from reusing its pages, and a model can take seconds.
         drop(view);
         if let Some(known) = known {
-            return store(&here, job, &file, known).map(|()| true);
+            return store_findings(&here, job, &file, known).map(|()| true);
         }
         let Some(analysed) = attempt(&here, &attempts, job, &file, &jpeg) else {
             return Ok(false);
         };
-        store(&here, job, &file, analysed)?;
+        store_findings(&here, job, &file, analysed)?;
         attempts.forget(job, photo);
         *here.state.activity.lock().processed.entry(job).or_default() += 1;
         Ok(true)
@@ -58,8 +63,8 @@ pub(super) async fn analyse(
     recognizer.tasks().blocking(work).await
 }
 
-/// The findings of another file with the same picture, such as the version before another program wrote a tag into it.
-fn of_same_picture(
+/// The findings of another file with the same picture, if there are any that fit `file`.
+fn findings_of_same_picture(
     recognizer: &Recognizer,
     view: &View,
     job: Job,
@@ -69,7 +74,7 @@ fn of_same_picture(
     let Ok(model) = state.models.model(job) else {
         return Ok(None);
     };
-    // A program can turn a photo or a video without changing the data of its picture. The faces are elsewhere then.
+    // A program can rotate a photo or a video without changing its picture data. The faces are elsewhere then.
     let is_drawn_alike = |other: PhotoFile| {
         let pictures = other.metadata.picture().zip(file.metadata.picture());
         pictures.is_some_and(|(one, other)| one.is_drawn_like(other))
@@ -90,8 +95,8 @@ fn of_same_picture(
     Ok(None)
 }
 
-/// Runs the models. A photo that cannot be analysed gets empty findings, so that no device tries it for ever. `None`
-/// means that it should be tried again.
+/// Runs the models, and counts the attempt. A photo that cannot be analysed gets empty findings, so that no device
+/// tries it for ever. Returns `None` if the photo should be tried again later.
 fn attempt(
     recognizer: &Recognizer,
     attempts: &Attempts,
@@ -100,20 +105,21 @@ fn attempt(
     jpeg: &[u8],
 ) -> Option<Analysed> {
     let models = &recognizer.state.models;
-    let nothing = || Some((models.model(job).ok()?, Findings::default(), Vec::new()));
+    let empty_findings = || Some((models.model(job).ok()?, Findings::default(), Vec::new()));
     let photo = file.id;
-    // If the computer cannot run the model at all, for lack of memory for example, the process ends here. That counts
-    // against no photo. Otherwise such a computer would give up one photo after the other for the whole household.
+    // Before a photo gets another attempt, check the model on a harmless picture. If the device cannot run the model at
+    // all, for lack of memory for example, the process ends here, and that counts against no photo. Otherwise such a
+    // device would give up one photo after another for the whole household.
     if attempts.is_suspect(job, photo) {
         models.try_out(job).ok()?;
     }
     if !attempts.begin(job, photo) {
         tracing::warn!(%photo, job = job.name(), "a photo is not analysed, because the model keeps failing on it");
-        return nothing();
+        return empty_findings();
     }
     let result = match file.metadata.kind {
         Kind::Video => videos::analyse(models, job, &frames(recognizer.stores(), file, jpeg)),
-        _ => picture(models, job, jpeg, file.adjustments.turns)
+        _ => analyse_picture(models, job, jpeg, file.adjustments.turns)
             .map(|(model, findings)| (model, findings, Vec::new())),
     };
     match result {
@@ -122,7 +128,8 @@ fn attempt(
     }
     match result {
         Ok(analysed) => Some(analysed),
-        Err(VisionError::Picture(_)) => nothing(),
+        // The picture cannot be decoded, and trying again would not change that.
+        Err(VisionError::Picture(_)) => empty_findings(),
         Err(error) => {
             tracing::debug!(%photo, %error, "a photo was not analysed");
             None
@@ -130,7 +137,13 @@ fn attempt(
     }
 }
 
-fn store(recognizer: &Recognizer, job: Job, file: &PhotoFile, analysed: Analysed) -> Result<()> {
+/// Stores findings as a record that replaces any earlier record for this photo, job and model.
+fn store_findings(
+    recognizer: &Recognizer,
+    job: Job,
+    file: &PhotoFile,
+    analysed: Analysed,
+) -> Result<()> {
     let store = &recognizer.state.store;
     let (model, findings, portraits) = analysed;
     let attempt = store
@@ -149,7 +162,9 @@ fn store(recognizer: &Recognizer, job: Job, file: &PhotoFile, analysed: Analysed
     }])
 }
 
-fn picture(
+/// Analyses a still picture as people have rotated it. The faces' rectangles are turned back afterwards, so that they
+/// refer to the stored picture and stay valid if it is rotated again.
+fn analyse_picture(
     models: &Models,
     job: Job,
     jpeg: &[u8],

@@ -1,4 +1,8 @@
-//! The file of a model while it arrives. It gets its real name only when all files of its job have their hashes.
+//! A model's file while it is being downloaded.
+//!
+//! The file grows in `models/incomplete`, named after its expected hash, so an interrupted download can continue. It is
+//! moved to its real name only when all files of the model have the right hashes. Otherwise the analysis could load
+//! half a file.
 
 use std::fs::{self, File};
 use std::io::{self, Seek, Write};
@@ -12,22 +16,30 @@ use kinfolio_vision::published::Published;
 use super::DownloadProblem;
 use crate::Recognizer;
 
-/// Photos and edits come first, so a download leaves this much space free.
+/// A download starts only if this much space would stay free, because photos and edits matter more than models.
 const FREE_BYTES_MIN: u64 = 500_000_000;
 
+/// The folder for incomplete files.
 pub(super) fn folder(layout: &Layout) -> PathBuf {
     layout.models().join("incomplete")
 }
 
+/// One file of a model, which may be missing, incomplete or complete.
 pub(super) struct Partial {
+    /// The expected size and hash, and where to get the file.
     pub(super) file: &'static Published,
+    /// Where the file is while it is incomplete.
     path: PathBuf,
+    /// Where [`Partial::install`] puts it.
     target: PathBuf,
 }
 
-/// Fails if the rest of these files would fill the disk.
-pub(super) fn expect_space(layout: &Layout, files: &[Partial]) -> Result<(), DownloadProblem> {
-    let rest: u64 = files.iter().map(|one| one.file.bytes - one.len()).sum();
+/// Fails if downloading the rest of `files` would leave less than [`FREE_BYTES_MIN`] free.
+pub(super) fn check_space(layout: &Layout, files: &[Partial]) -> Result<(), DownloadProblem> {
+    let rest: u64 = files
+        .iter()
+        .map(|partial| partial.file.bytes - partial.len())
+        .sum();
     // The folder for models can be a link to another disk.
     let models = layout.models();
     let free = fs4::available_space(&models).or_else(|_| fs4::available_space(layout.root()));
@@ -46,13 +58,13 @@ impl Partial {
         }
     }
 
-    /// How much has arrived.
+    /// The number of bytes that have arrived.
     pub(super) fn len(&self) -> u64 {
         let length = self.path.metadata().map_or(0, |found| found.len());
         length.min(self.file.bytes)
     }
 
-    /// Continues the file after its first `length` bytes.
+    /// Opens the file to append after its first `length` bytes. Anything beyond them is cut off.
     pub(super) fn writer(&self, length: u64) -> Result<Writer<'_>, DownloadProblem> {
         let open = || {
             fs::create_dir_all(parent(&self.path))?;
@@ -71,7 +83,7 @@ impl Partial {
         open().map_err(|error| self.failed(&error))
     }
 
-    /// Gives the space back if the disk is nearly full.
+    /// Deletes the file and fails if less than half of [`FREE_BYTES_MIN`] is free.
     pub(super) fn leave_space(&self) -> Result<(), DownloadProblem> {
         match fs4::available_space(parent(&self.path)) {
             Ok(free) if free < FREE_BYTES_MIN / 2 => {
@@ -81,7 +93,7 @@ impl Partial {
         }
     }
 
-    /// Whether it has its hash. Otherwise it is deleted.
+    /// Whether the file has the expected hash. A file with another hash is deleted.
     pub(super) async fn is_intact(&self) -> Result<bool, DownloadProblem> {
         let file = self.file;
         let path = self.path.clone();
@@ -93,17 +105,20 @@ impl Partial {
             .map_err(|error| self.failed(&error))
     }
 
+    /// Moves the file to where the models are loaded from. Check [`Partial::is_intact`] first.
     pub(super) fn install(&self) -> Result<(), DownloadProblem> {
         fs::create_dir_all(parent(&self.target))
             .and_then(|()| files::rename(&self.path, &self.target))
             .map_err(|error| self.failed(&error))
     }
 
+    /// Turns an error into the problem that people see. If the disk is full, it also deletes the file to free its
+    /// space.
     fn failed(&self, error: &io::Error) -> DownloadProblem {
         if !files::is_disk_full(error) {
             return DownloadProblem::Unwritable(error.to_string());
         }
-        // If this fails, stopping the download deletes it.
+        // If the file cannot be deleted now, stopping the download deletes it.
         let _ = files::remove_file(&self.path);
         DownloadProblem::NoSpace {
             bytes: self.file.bytes,
@@ -115,6 +130,7 @@ fn parent(path: &Path) -> &Path {
     path.parent().unwrap_or(path)
 }
 
+/// Appends to an incomplete file.
 pub(super) struct Writer<'a> {
     file: File,
     partial: &'a Partial,
@@ -125,6 +141,7 @@ impl Writer<'_> {
         block_in_place(|| self.file.write_all(piece)).map_err(|error| self.partial.failed(&error))
     }
 
+    /// Syncs the file to disk.
     pub(super) fn finish(self) -> Result<(), DownloadProblem> {
         block_in_place(|| self.file.sync_all()).map_err(|error| self.partial.failed(&error))
     }

@@ -1,4 +1,6 @@
-//! Where the files of models come from, and how this device gives them to others.
+//! The two kinds of [`Source`] for a model's files: a publisher's server, and another device of the household. This
+//! module opens a stream from either, and has [`serve_model`], which sends files to other devices. It checks no hashes.
+//! [`Partial`](super::partial::Partial) does that.
 
 use std::io::{self, SeekFrom};
 use std::sync::Arc;
@@ -17,21 +19,25 @@ use tokio_util::io::ReaderStream;
 
 use crate::{Recognizer, State};
 
-/// The address of a server that has the publishers' files under the same paths.
+/// The environment variable with the address of a server that replaces the publishers' servers. That server must have
+/// their files under the same paths.
 const MIRROR: &str = "KINFOLIO_MODEL_MIRROR";
+/// How many bytes [`serve_model`] reads and sends at a time.
 const PIECE_BYTES: usize = 256 << 10;
 
-/// The offset in the file at which some pieces begin, and these pieces.
+/// The offset in the file at which a stream begins, and the stream. The offset is 0 if a server cannot resume.
 type Opened = (u64, BoxStream<'static, Result<Bytes, String>>);
 
 #[derive(Clone)]
 pub(super) enum Source {
     /// Another device of the household, with its name.
     Device(DeviceId, String),
+    /// The server on the internet from which the file is published, or its mirror.
     Publisher,
 }
 
 impl Source {
+    /// The name of the device or the server, for messages.
     pub(super) fn name(&self, file: &Published) -> String {
         match self {
             Source::Device(_, name) => name.clone(),
@@ -46,7 +52,8 @@ impl Source {
         }
     }
 
-    /// Asks for a file from `offset` on. `None` if the source does not have it.
+    /// Requests `file` from `offset` on. Returns `None` if the source does not have the file. An error is the reason,
+    /// as text for [`DownloadProblem::Interrupted`](super::DownloadProblem::Interrupted).
     pub(super) async fn open(
         &self,
         recognizer: &Recognizer,
@@ -78,6 +85,7 @@ impl Source {
     }
 }
 
+/// `address` with its server replaced by the mirror, if one is set.
 fn mirrored(address: &str) -> String {
     let path = address.splitn(4, '/').nth(3).unwrap_or_default();
     match kinfolio_environment::text_variable(MIRROR).filter(|mirror| !mirror.is_empty()) {
@@ -86,7 +94,8 @@ fn mirrored(address: &str) -> String {
     }
 }
 
-/// The server that is asked for the file with this address.
+/// The name of the server that is asked for `address`. If the mirror's address is invalid, it is the name of the
+/// variable.
 pub(super) fn host(address: &str) -> String {
     let address = reqwest::Url::parse(&mirrored(address)).ok();
     address
@@ -107,6 +116,7 @@ async fn from_server(address: &str, offset: u64) -> Result<Opened, String> {
             .starts_with(format!("bytes {offset}-").as_bytes())
     });
     let start = match response.status() {
+        // A server that ignores the range sends the whole file.
         StatusCode::OK => 0,
         StatusCode::PARTIAL_CONTENT if continues => offset,
         status => return Err(format!("it answered {status}")),
@@ -121,7 +131,8 @@ async fn from_server(address: &str, offset: u64) -> Result<Opened, String> {
     Ok((start, pieces.boxed()))
 }
 
-/// Sends another device the published file with this hash. That device checks the hash.
+/// Sends the published file with this hash to another device, from `offset` on. Only files on the built-in list are
+/// served. The receiving device checks the hash.
 pub async fn serve_model(
     state: Arc<State>,
     sha256: [u8; 32],
