@@ -12,12 +12,14 @@
 //! - `policy.rs` says what the caller may do and has asked for.
 //! - `new_files.rs` plans and queues the record of a file with unknown bytes.
 //! - `duplicates.rs` recognises known bytes, and queues the details that such a file adds to its photo.
-//! - `changed_files.rs` decides what it means that another program has changed a file or its sidecar.
+//! - `changed_files.rs` decides what it means that a file with new bytes has replaced a known file.
+//! - `known_files.rs` follows a file with known bytes whose sidecar has changed, or that has replaced another file.
 //! - `paths.rs` collects the entries for this device's lists of paths.
 //! - `writing.rs` writes all that is queued, in an order that survives a crash.
 
 mod changed_files;
 mod duplicates;
+mod known_files;
 mod new_files;
 mod paths;
 mod policy;

@@ -1,4 +1,8 @@
-//! Gives albums the order, cover and folder that the sidecars of an export have. What people chose here stays.
+//! Restores the order, cover and folder of albums from the sidecars of a Kinfolio export.
+//!
+//! Each sidecar has only its own photo's part, such as "number 7 in *Italy*". So admission collects the parts of a
+//! whole import, and writes the settings at the end. Only settings that an album lacks are filled in: importing an old
+//! export must not replace the cover that somebody has chosen since.
 
 use std::collections::{BTreeMap, HashSet};
 
@@ -10,31 +14,34 @@ use kinfolio_formats::details::AlbumMembership;
 
 use crate::Ingest;
 
-/// What the files of one import say about their albums.
+/// What the files of one import say about their albums, by the album's name.
 #[derive(Default)]
 pub(crate) struct Arrangements(BTreeMap<String, Arrangement>);
 
+/// What the files say about one album.
 struct Arrangement {
-    /// One of its photos.
+    /// The first photo that named the album. It shows later whether the import has really put photos into the album.
     member: FileHash,
     has_new_photos: bool,
     order: AlbumOrder,
     folder: Option<String>,
     cover: Option<FileHash>,
+    /// The photos that have a position in the album's manual order, each with that position.
     numbered: Vec<(usize, FileHash)>,
 }
 
 impl Arrangements {
-    pub(crate) fn note(&mut self, id: FileHash, is_new: bool, places: &[AlbumMembership]) {
-        for place in places {
-            let Ok(name) = LabelKind::Albums.label(&place.album) else {
+    /// Collects the album memberships from the sidecar of the photo `id`. `is_new` says whether this import adds it.
+    pub(crate) fn note(&mut self, id: FileHash, is_new: bool, memberships: &[AlbumMembership]) {
+        for membership in memberships {
+            let Ok(name) = LabelKind::Albums.label(&membership.album) else {
                 continue;
             };
             let album = self.0.entry(name).or_insert_with(|| Arrangement {
                 member: id,
                 has_new_photos: false,
-                order: AlbumOrder::named(&place.order),
-                folder: place
+                order: AlbumOrder::named(&membership.order),
+                folder: membership
                     .folder
                     .as_ref()
                     .and_then(|name| LabelKind::Albums.label(name).ok()),
@@ -42,14 +49,14 @@ impl Arrangements {
                 numbered: Vec::new(),
             });
             album.has_new_photos |= is_new;
-            album.cover = album.cover.or(place.cover.then_some(id));
+            album.cover = album.cover.or(membership.cover.then_some(id));
             album
                 .numbered
-                .extend(place.number.map(|number| (number, id)));
+                .extend(membership.number.map(|number| (number, id)));
         }
     }
 
-    /// Records them. Their photos must be recorded already.
+    /// Records the settings that the albums lack. The photos must be recorded already.
     pub(crate) async fn write(self, ingest: &Ingest) -> Result<()> {
         if self.0.is_empty() || feature_level::level(ingest)? < FeatureLevel::ALBUM_SETTINGS {
             return Ok(());
@@ -60,42 +67,43 @@ impl Arrangements {
         Ok(())
     }
 
+    /// One change for each album that lacks some of the collected settings.
     fn changes(self, view: &View) -> Result<Vec<SettingsChange>> {
         let mut existing = view.albums()?;
         let mut changes = Vec::new();
-        for (name, mut told) in self.0 {
-            let now = existing.remove(&name);
+        for (name, mut imported) in self.0 {
+            let current = existing.remove(&name);
             // An export that comes back to its own library must not undo what people have changed since.
             let is_member = view
-                .photo(&told.member)?
+                .photo(&imported.member)?
                 .is_some_and(|photo| photo.albums.contains(&name));
-            if !is_member || now.is_some() && !told.has_new_photos {
+            if !is_member || current.is_some() && !imported.has_new_photos {
                 continue;
             }
-            let now = now.unwrap_or_default();
+            let current = current.unwrap_or_default();
             let mut seen = HashSet::new();
-            told.numbered.sort_unstable();
-            let sequence = told.numbered.into_iter().map(|(_, id)| id);
+            imported.numbered.sort_unstable();
+            let sequence = imported.numbered.into_iter().map(|(_, id)| id);
             let sequence: Vec<_> = sequence
                 .filter(|id| seen.insert(*id))
                 .take(SEQUENCE_MAX)
                 .collect();
             let settings = [
                 (
-                    now.order == AlbumOrder::default() && told.order != now.order,
-                    AlbumSetting::Order(told.order),
+                    current.order == AlbumOrder::default() && imported.order != current.order,
+                    AlbumSetting::Order(imported.order),
                 ),
                 (
-                    now.folder.is_none() && told.folder.is_some(),
-                    AlbumSetting::Folder(told.folder),
+                    current.folder.is_none() && imported.folder.is_some(),
+                    AlbumSetting::Folder(imported.folder),
                 ),
                 (
-                    now.cover.is_none() && told.cover.is_some(),
-                    AlbumSetting::Cover(told.cover),
+                    current.cover.is_none() && imported.cover.is_some(),
+                    AlbumSetting::Cover(imported.cover),
                 ),
                 // An upload has only one file, which says nothing about the order.
                 (
-                    now.sequence.is_empty() && sequence.len() > 1,
+                    current.sequence.is_empty() && sequence.len() > 1,
                     AlbumSetting::Sequence(sequence),
                 ),
             ];

@@ -1,5 +1,7 @@
-//! Decides when to send the records of an import to the ledger together. Has no clock: the caller
-//! passes the time.
+//! Collects records, and decides when they are sent to the ledger together. Admission and `drawing.rs` use it.
+//!
+//! Sending each record on its own would slow down a large import, and waiting for a full batch would leave the timeline
+//! empty at the start. This module has no clock: the caller passes the time.
 
 use std::time::Duration;
 
@@ -7,38 +9,40 @@ use bytes::Bytes;
 use kinfolio_catalog::FileHash;
 use tokio::time::Instant;
 
-/// The first photos of an import are sent one by one, so that they appear at once.
+/// Until this many edits are sent, a batch does not wait for further files, so that the first photos appear at once.
 const EAGER: u64 = 16;
 
-/// Records that fill a batch.
+/// A batch is full with this many edits.
 const RECORDS_MAX: usize = 64;
 
-/// Bytes that fill a batch: well within a block.
+/// A batch is full with this many bytes, which is well within a block.
 const BYTES_MAX: usize = 2 << 20;
 
-/// How long a record waits for others.
+/// The longest time that a record waits for others.
 const WAIT_MAX: Duration = Duration::from_secs(1);
 
 /// Records that wait to be sent together.
 #[derive(Debug, Default)]
 pub(crate) struct Batch {
+    /// The photos whose records are in the batch.
     ids: Vec<FileHash>,
+    /// The encoded records and attached edits, in the order in which they are sent.
     payloads: Vec<Bytes>,
     bytes: usize,
-    /// When the first of them was added.
-    begun: Option<Instant>,
-    /// Number of records sent before.
+    /// When the first payload was added.
+    started_at: Option<Instant>,
+    /// The number of payloads in earlier batches.
     sent: u64,
 }
 
 impl Batch {
-    /// Adds a record.
+    /// Adds the record of the photo `id`.
     pub(crate) fn push(&mut self, id: FileHash, payload: Bytes, now: Instant) {
         self.ids.push(id);
         self.attach(payload, now);
     }
 
-    /// Whether the batch must be sent now. `idle`: no further record is waiting to be added.
+    /// Whether the batch must be sent now. `idle` says that no further record is ready to be added.
     pub(crate) fn is_due(&self, now: Instant, idle: bool) -> bool {
         !self.payloads.is_empty()
             && (self.payloads.len() >= RECORDS_MAX
@@ -49,10 +53,10 @@ impl Batch {
 
     /// The latest time to send the batch.
     pub(crate) fn deadline(&self) -> Option<Instant> {
-        self.begun.map(|begun| begun + WAIT_MAX)
+        self.started_at.map(|started_at| started_at + WAIT_MAX)
     }
 
-    /// Empties it, and returns the photos.
+    /// Empties the batch after it was sent, and returns the photos whose records it had.
     pub(crate) fn take(&mut self) -> Vec<FileHash> {
         let sent = self.sent + self.payloads.len() as u64;
         std::mem::replace(
@@ -67,7 +71,7 @@ impl Batch {
 
     /// Adds an edit that is sent with the records.
     pub(crate) fn attach(&mut self, payload: Bytes, now: Instant) {
-        self.begun.get_or_insert(now);
+        self.started_at.get_or_insert(now);
         self.bytes += payload.len();
         self.payloads.push(payload);
     }
@@ -85,7 +89,7 @@ impl Batch {
 mod tests {
     use super::*;
 
-    fn filled(sent: usize, records: usize, bytes_each: usize, begun: Instant) -> Batch {
+    fn filled(sent: usize, records: usize, bytes_each: usize, started_at: Instant) -> Batch {
         let mut batch = Batch::default();
         let mut fill = |count: usize| {
             for i in 0..count {
@@ -93,7 +97,7 @@ mod tests {
                 batch.push(
                     FileHash([u8::try_from(i % 256).unwrap(); 32]),
                     payload,
-                    begun,
+                    started_at,
                 );
             }
         };
@@ -106,7 +110,7 @@ mod tests {
             batch.push(
                 FileHash([u8::try_from(i % 256).unwrap(); 32]),
                 payload,
-                begun,
+                started_at,
             );
         }
         batch
@@ -114,10 +118,10 @@ mod tests {
 
     #[test]
     fn the_first_records_are_sent_at_once_and_later_ones_in_batches() {
-        let begun = Instant::now();
+        let started_at = Instant::now();
         let check = |sent, records, bytes_each, after_ms, idle, due: bool| {
-            let batch = filled(sent, records, bytes_each, begun);
-            let now = begun + Duration::from_millis(after_ms);
+            let batch = filled(sent, records, bytes_each, started_at);
+            let now = started_at + Duration::from_millis(after_ms);
             let case = (sent, records, bytes_each, after_ms, idle);
             assert_eq!(batch.is_due(now, idle), due, "{case:?}");
         };

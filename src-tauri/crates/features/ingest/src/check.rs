@@ -1,4 +1,8 @@
-//! Answers "Can I delete this folder?": compares the files of folders, cards and archives with the library.
+//! Answers "Can I delete this folder?" by comparing the files of folders, cards and archives with the library.
+//!
+//! A check is a job, like an import, but it only hashes the files and gives each a [`Verdict`]. People format a card
+//! because of the answer, so a record in the ledger is not enough: the check reads this device's copy, and looks for a
+//! second copy (`check/copies.rs`). A file that cannot be read is never called safe.
 //!
 //! Pictures, videos and archives count wherever they are, also in the trash or the cache of another program. A `.zip`
 //! or `.tgz` is opened unless it is in the library itself, but archives inside it are not.
@@ -33,17 +37,17 @@ use copies::CurrentCopies;
 /// What a check says about a file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// Its photo survives the loss of any one disk.
+    /// The file's photo survives the loss of any one disk.
     Safe,
-    /// The household has one copy of it.
+    /// The household has only one copy that counts now.
     OneCopy,
-    /// The household has no copy of it, or this device's is damaged.
+    /// The household has no copy of the file, or this device's copy is damaged.
     Missing,
-    /// Its photo is in the trash.
+    /// The file's photo is in the trash.
     Trashed,
-    /// It is no picture, and an import leaves it out or only reads it. Or it was tidied up as a copy of a safe photo.
+    /// The file is no picture, and an import would not keep it. Or its photo was tidied up as a copy of a safe photo.
     LeftOut,
-    /// It could not be read.
+    /// The file could not be read.
     Failed,
 }
 
@@ -56,6 +60,7 @@ pub struct Check {
     pub state: JobState,
     /// The devices and backup disks that could not be looked at, and that decide whether some file is safe.
     pub absent: Vec<Absent>,
+    /// One list for each [`Verdict`]. The length relies on `Failed` being the last variant.
     files: [FileList; Verdict::Failed as usize + 1],
 }
 
@@ -70,7 +75,7 @@ impl Check {
         self.files.iter().map(FileList::count).sum()
     }
 
-    /// Whether nothing is lost if all is deleted. An archive without files proves nothing.
+    /// Whether nothing is lost if all checked files are deleted. A check that has found no file proves nothing.
     pub fn is_all_safe(&self) -> bool {
         let harmless = self.files(Verdict::Safe).count() + self.files(Verdict::LeftOut).count();
         self.state == JobState::Done && harmless > 0 && harmless == self.found()
@@ -100,7 +105,7 @@ impl jobs::Job for Check {
     }
 }
 
-/// Starts to check these absolute paths, and returns immediately.
+/// Starts a check of these absolute paths, and returns immediately.
 pub fn start(ingest: &Ingest, backup: Arc<dyn BackupCopies>, paths: Vec<PathBuf>) -> Check {
     let check = Check {
         id: ImportId(random()),
@@ -119,7 +124,7 @@ pub fn start(ingest: &Ingest, backup: Arc<dyn BackupCopies>, paths: Vec<PathBuf>
     check
 }
 
-/// One check.
+/// The current status of a check.
 ///
 /// # Errors
 /// [`IngestError::ImportUnknown`].
@@ -145,6 +150,7 @@ fn find(ingest: &Ingest, id: ImportId) -> Result<jobs::Entry<Check, Cancel>> {
         .ok_or_else(|| IngestError::ImportUnknown { id: id.to_string() })?)
 }
 
+/// Checks all files at `paths`, and publishes each verdict. It blocks.
 fn run(
     ingest: &Ingest,
     copies: &CurrentCopies,
@@ -153,10 +159,10 @@ fn run(
     stop: &Cancel,
 ) {
     let scratch = ingest.layout().scratch();
-    let seen = SourceSnapshot::at(paths);
+    let snapshot = SourceSnapshot::at(paths);
     let note = |path, content| {
         let (verdict, reason) = match content {
-            Content::Hashed(id, left_out) => judge(ingest, copies, id, left_out)
+            Content::Hashed(id, left_out) => decide_verdict(ingest, copies, id, left_out)
                 .unwrap_or_else(|error| (Verdict::Failed, UNREADABLE.with("error", error))),
             Content::LeftOut(reason) => (Verdict::LeftOut, reason),
             Content::Unknown(reason) => (Verdict::Failed, with_advice(reason)),
@@ -166,6 +172,7 @@ fn run(
             stop.cancel();
         }
     };
+    // The admission only builds the pipeline. No file is admitted.
     let pipeline = Admission::new(ingest, publisher.borrow().id, &Origin::Person).pipeline(None);
     if let Err(error) = pipeline.inventory(paths.to_vec(), stop, &note) {
         note(
@@ -173,7 +180,8 @@ fn run(
             Content::Unknown(UNREADABLE.with("error", error)),
         );
     }
-    for gone in seen.gone(paths) {
+    // If a card was pulled out during the check, some of its files may never have been listed.
+    for gone in snapshot.gone(paths) {
         note(escaped_path(&gone.path), Content::Unknown(MISSING.into()));
     }
     for path in paths.iter().filter(|path| has_no_files(path)) {
@@ -192,7 +200,7 @@ fn run(
     });
 }
 
-/// Adds what to do to the reasons that say only what is wrong.
+/// Replaces a reason that says only what is wrong with one that also says what to do before the next check.
 fn with_advice(reason: Message) -> Message {
     let advice = [
         (EMPTY, messages::EMPTY_UNCHECKED),
@@ -207,13 +215,14 @@ fn with_advice(reason: Message) -> Message {
     Message::quoted(advice.0.to_owned(), values)
 }
 
-/// Whether this is a folder with nothing but folders in it, as a disk that is not connected leaves one behind.
+/// Whether `path` is a folder with nothing but folders in it. The mount point of a disconnected disk looks like that.
 fn has_no_files(path: &Path) -> bool {
     let mut entries = WalkDir::new(path).min_depth(1).into_iter();
     path.is_dir() && entries.all(|entry| entry.is_ok_and(|entry| entry.file_type().is_dir()))
 }
 
-fn judge(
+/// Decides the verdict for a file with the hash `id`. `left_out` is the reason why an import would skip the file.
+fn decide_verdict(
     ingest: &Ingest,
     current: &CurrentCopies,
     id: FileHash,
@@ -226,15 +235,16 @@ fn judge(
             left_out.unwrap_or_else(|| messages::NOT_IN_LIBRARY.into()),
         ));
     };
+    // Tidy up has trashed this photo in favour of a better one, so the file is not needed if the better photo is safe.
     if photo.trashed
-        && let Some(kept) = Past::of(&view, &id)?.replaced_by()
-        && view.photo(&kept)?.is_some_and(|kept| !kept.trashed)
-        && judge(ingest, current, kept, None)?.0 == Verdict::Safe
+        && let Some(better) = Past::of(&view, &id)?.replaced_by()
+        && view.photo(&better)?.is_some_and(|better| !better.trashed)
+        && decide_verdict(ingest, current, better, None)?.0 == Verdict::Safe
     {
         return Ok((Verdict::LeftOut, messages::REPLACED.into()));
     }
     let copies = current.recorded(&view, &id)?;
-    // This is the last moment at which the file can repair it.
+    // The library's copy is hashed now, because after the deletion the checked file can no longer repair it.
     let is_damaged = copies.is_on(ingest.device())
         && original_check::inspect(&ingest.stores().originals.stored(), id, photo.size).is_some();
     if is_damaged {

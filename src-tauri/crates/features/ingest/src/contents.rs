@@ -1,5 +1,8 @@
-//! Records the contents of originals that were added without them, so that their files can be followed. Files in place
-//! come first: once another program has written into one, it cannot be read any more. The devices share the others as
+//! A worker that records the [`Contents`] of originals that were added without them, for example by an earlier release.
+//!
+//! The contents are the hash of a file's picture data, and the values in the file and its sidecar. Without them, a file
+//! into which another program has written a star cannot be compared with its earlier form. Files in place come first,
+//! because their earlier bytes are gone once such a program has saved them. The devices share the other originals as
 //! they do in [`crate::reread`].
 
 use std::time::Duration;
@@ -17,23 +20,23 @@ use kinfolio_stores::read_contents;
 use tokio::time::{Instant, sleep};
 
 use crate::Ingest;
-use crate::filling_gaps::together;
-use crate::reread::{devices_ahead, mine, zone};
+use crate::filling_gaps::split_into_groups;
+use crate::reread::{assigned_here, devices_ahead, zone};
 
-/// Photos that are looked up and recorded together.
+/// The number of photos that are looked up and recorded together.
 const PAGE: usize = 256;
 
-/// After this time it looks again at photos whose originals were not here, or were left to another device.
+/// After this time the worker looks again at photos whose originals were not here, or were left to another device.
 const LONG_PAUSE: Duration = Duration::from_secs(900);
 
 #[derive(Default)]
 pub(crate) struct ReadingContents {
-    /// Whether the files in place were looked at.
-    has_begun: bool,
-    /// The height up to which the changed photos were looked at.
+    /// Whether the files in place have been read.
+    has_read_in_place: bool,
+    /// The height of the ledger up to which the changed photos were looked at.
     done: Option<Height>,
-    /// When the first photo was left out.
-    left_out: Option<Instant>,
+    /// When the worker first had to skip a photo. It starts over [`LONG_PAUSE`] later.
+    first_skipped: Option<Instant>,
 }
 
 impl Worker<Ingest> for ReadingContents {
@@ -47,14 +50,17 @@ impl Worker<Ingest> for ReadingContents {
         if !ingest.may_record() || feature_level::level(ingest)? < FeatureLevel::VERSIONS {
             return Ok(Next::Change);
         }
-        if self.left_out.is_some_and(|at| at.elapsed() >= LONG_PAUSE) {
+        if self
+            .first_skipped
+            .is_some_and(|at| at.elapsed() >= LONG_PAUSE)
+        {
             *self = Self::default();
         }
-        if !self.has_begun {
+        if !self.has_read_in_place {
             let in_place = Vec::from_iter(ingest.stores().in_place.ids());
             let unread = ingest.read(move |view| unread(view, &in_place)).await?;
             record(ingest, &unread).await?;
-            self.has_begun = true;
+            self.has_read_in_place = true;
             ingest.tasks().after_first_photos().await;
         }
         let ahead = devices_ahead(ingest)?;
@@ -63,14 +69,19 @@ impl Worker<Ingest> for ReadingContents {
             let (ids, height) = view.snapshot().changed_since(done, PAGE)?;
             let unread = unread(view, &ids)?;
             let is_last = height == view.height();
-            Ok((unread.len(), mine(view, unread, &ahead)?, height, is_last))
+            Ok((
+                unread.len(),
+                assigned_here(view, unread, &ahead)?,
+                height,
+                is_last,
+            ))
         });
-        let (unread, mine, height, is_last) = page.await?;
-        if record(ingest, &mine).await? < unread {
-            self.left_out.get_or_insert_with(Instant::now);
+        let (unread, assigned_here, height, is_last) = page.await?;
+        if record(ingest, &assigned_here).await? < unread {
+            self.first_skipped.get_or_insert_with(Instant::now);
         }
         self.done = height;
-        Ok(match self.left_out {
+        Ok(match self.first_skipped {
             _ if !is_last => Next::Now,
             Some(_) => Next::Within(LONG_PAUSE),
             None => Next::Change,
@@ -90,32 +101,33 @@ fn unread(view: &View, ids: &[FileHash]) -> Result<Vec<FileHash>> {
     Ok(unread)
 }
 
-/// Reads one original after the other, and rests as long as that took. Returns how many it has recorded.
+/// Reads and records the contents of these originals, and returns how many it has recorded. After each original it
+/// rests as long as the read took, which leaves the disk to other work.
 async fn record(ingest: &Ingest, ids: &[FileHash]) -> Result<usize> {
     let mut recorded = 0;
     for page in ids.chunks(PAGE) {
         let mut edits = Vec::new();
         for &id in page {
             let here = ingest.clone();
-            let began = Instant::now();
+            let started_at = Instant::now();
             let read = ingest.read(move |view| match view.photo(&id)? {
                 Some(photo) if photo.metadata.contents.is_none() => of(&here, view, &photo),
                 _ => Ok(None),
             });
             if let Some(contents) = read.await? {
                 edits.push(LibraryEdit::ContentsRead(id, Box::new(contents)).encode());
-                sleep(began.elapsed()).await;
+                sleep(started_at.elapsed()).await;
             }
         }
         recorded += edits.len();
-        for edits in together(edits) {
+        for edits in split_into_groups(edits) {
             send(ingest, edits).await?;
         }
     }
     Ok(recorded)
 }
 
-/// The contents of a file as they are recorded, or else from its original if that is here. It blocks.
+/// The contents of a file from its record, or else read from its original. `None` if neither is available. It blocks.
 pub(crate) fn of(ingest: &Ingest, view: &View, photo: &PhotoFile) -> Result<Option<Contents>> {
     let originals = &ingest.stores().originals;
     if photo.metadata.contents.is_some() || !originals.can_read(&photo.id) {

@@ -1,6 +1,11 @@
-//! The files that have gone bad in people's folders. They are never imported, so their photos keep the good originals.
+//! Keeps the list of damaged files in people's folders, and recognises files that ransomware has encrypted.
 //!
-//! Paths mean nothing on other devices, so the list stays here. `damaged_folders.rs` acts on it.
+//! When a failing disk or ransomware changes `IMG_1.JPG`, the new bytes must not become a version of the photo, or the
+//! timeline would show the damage and the backup would store it. So such a file is listed here and not imported, and
+//! its photo keeps the good original. Admission, watched folders and `in_place.rs` add to the list, and
+//! `damaged_folders.rs` reports it to people.
+//!
+//! Paths mean nothing on other devices, so the list is a file on this device and not part of the ledger.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsString;
@@ -28,15 +33,15 @@ const ENDINGS_MAX: usize = 6;
 /// A damaged file.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct DamagedFile {
-    /// The original that it was.
+    /// The good original that the file was before the damage.
     pub(crate) original: FileHash,
-    /// What the system said about it when it was found. It leaves the list when that changes.
+    /// The file's size and times when the damage was found. The file leaves the list when they change.
     pub(crate) state: FileState,
-    /// Whether a person has seen the report.
+    /// Whether a person has dismissed the report.
     pub(crate) is_seen: bool,
 }
 
-/// How a folder was followed before that was stopped.
+/// The settings of a watched folder that was stopped because of damage, so that it can be watched again as before.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Stopped {
     pub(crate) tags: Vec<String>,
@@ -44,23 +49,26 @@ pub(crate) struct Stopped {
     pub(crate) in_place: bool,
 }
 
+/// The stored list.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct List {
-    /// By their paths.
+    /// The damaged files, by their paths.
     pub(crate) files: BTreeMap<OsString, DamagedFile>,
-    /// The folders that are not followed any more, because many of their files have gone bad.
+    /// The folders that are not followed any more, because many of their files are damaged.
     pub(crate) stopped: BTreeMap<OsString, Stopped>,
-    /// The hashes of the picture data that was found damaged. They stay when their files change.
+    /// The hashes of picture data that was found damaged. They stay listed when their files change, so that a damaged
+    /// picture is still recognised after a program has written new tags into its file.
     pub(crate) pictures: BTreeSet<[u8; 16]>,
 }
 
-/// The list of one library. It is read when it is first needed.
+/// The list of one library in memory. It is read from disk when it is first needed.
 #[derive(Default)]
 pub(crate) struct State {
     /// The list, and whether it has changed since it was written.
     list: Mutex<Option<(List, bool)>>,
     /// Held while the list is written, so that an earlier state never replaces a later one.
     saving: Mutex<()>,
+    /// Wakes the worker in `damaged_folders.rs` when the list changes.
     pub(crate) news: watch::Sender<()>,
 }
 
@@ -68,9 +76,10 @@ fn file(ingest: &Ingest) -> StateFile<List> {
     StateFile::binary(ingest.layout().damaged_files())
 }
 
+/// Runs `work` under the lock, with the list and the flag that says whether the list has unsaved changes.
 fn with_list<T>(ingest: &Ingest, work: impl FnOnce(&mut (List, bool)) -> T) -> T {
     let mut list = ingest.state.damaged_files.list.lock();
-    // Without the list, the files that are still in place are found and reported again.
+    // An unreadable list counts as empty. Damaged files that are still in place are then found and reported again.
     work(list.get_or_insert_with(|| {
         (
             file(ingest).read().ok().flatten().unwrap_or_default(),
@@ -92,7 +101,8 @@ pub(crate) fn change(ingest: &Ingest, change: impl FnOnce(&mut List)) {
     ingest.state.damaged_files.news.send_replace(());
 }
 
-/// Writes the list if it has changed. On a full disk the report is still shown, and is written later.
+/// Writes the list if it has changed. If that fails, as on a full disk, the report is still shown and the next call
+/// tries again.
 pub(crate) async fn save(ingest: &Ingest) {
     if !matches!(*ingest.state.damaged_files.list.lock(), Some((_, true))) {
         return;
@@ -112,11 +122,13 @@ pub(crate) async fn save(ingest: &Ingest) {
     }
 }
 
+/// The size and times of the file at `path`. `None` if they cannot be read.
 pub(crate) fn state_at(path: &Path) -> Option<FileState> {
     path.metadata().ok().as_ref().map(FileState::of)
 }
 
-/// Notes that the file at a path is an original with damage, and has this picture data now. It blocks.
+/// Lists the file at `path` as a damaged form of `original`. `picture` is the hash of its damaged picture data, if that
+/// is known. It blocks.
 pub(crate) fn note(ingest: &Ingest, path: &Path, original: FileHash, picture: Option<[u8; 16]>) {
     let Some(state) = state_at(path).filter(|_| !is_noted(ingest, path)) else {
         return;
@@ -130,9 +142,9 @@ pub(crate) fn note(ingest: &Ingest, path: &Path, original: FileHash, picture: Op
         list.files.insert(path.into(), file);
         list.pictures.extend(picture);
     });
-    // If this fails, the look at the files in place tries again.
+    // The temporary copy may be the only good one now. If keeping it fails, `in_place/deleted.rs` tries again.
     if temporary_copies::keep(ingest, &original).unwrap_or(false) {
-        // The check records that this device has a copy.
+        // The check of suspect copies records that this device has a copy now.
         ingest.copies().suspects.here(original);
     }
 }
@@ -146,23 +158,23 @@ pub(crate) fn forget(ingest: &Ingest, path: &Path) {
     }
 }
 
-/// A path, and the same without its last endings.
+/// Yields `path`, and then the paths with one ending fewer each: `a.jpg.locked`, `a.jpg`, `a`.
 pub(crate) fn without_endings(path: &Path) -> impl Iterator<Item = PathBuf> {
     let shorter = |path: &PathBuf| path.extension().map(|_| path.with_extension(""));
     std::iter::successors(Some(path.to_owned()), shorter).take(ENDINGS_MAX + 1)
 }
 
-/// Whether the file at a path is on the list as it is now. It blocks.
+/// Whether the file at `path` is on the list and has not changed since. It blocks.
 pub(crate) fn is_noted(ingest: &Ingest, path: &Path) -> bool {
     let noted = read(ingest, |list| Some(list.files.get(path.as_os_str())?.state));
     noted.is_some() && noted == state_at(path)
 }
 
-/// Notes a file that is no photo, if a photo was imported from its path, or from that path without its last endings.
-/// Returns whether it has. It blocks.
+/// For a file that is no photo: lists it as damaged if a photo was imported from its path, or from that path without
+/// its last endings. Returns whether the file was listed. It blocks.
 pub(crate) fn note_if_was_photo(ingest: &Ingest, path: &Path) -> Result<bool> {
     let view = ingest.projection().view();
-    for earlier in without_endings(path).filter(|one| has_media_name(one)) {
+    for earlier in without_endings(path).filter(|shorter| has_media_name(shorter)) {
         let known = view.photos(&versions::at_path(ingest, &key_of(&earlier))?)?;
         let Some(photo) = known
             .first()
@@ -170,6 +182,8 @@ pub(crate) fn note_if_was_photo(ingest: &Ingest, path: &Path) -> Result<bool> {
         else {
             continue;
         };
+        // Either the photo was overwritten at its own path, or it is gone and this file looks like its encrypted form.
+        // An empty file is no damage, because a program may be about to write it.
         let is_empty = state_at(path).is_none_or(|state| state.size == 0);
         if earlier == path && !is_empty
             || !earlier.exists() && is_encrypted_form(path, &earlier, photo.size)
@@ -181,10 +195,14 @@ pub(crate) fn note_if_was_photo(ingest: &Ingest, path: &Path) -> Result<bool> {
     Ok(false)
 }
 
-/// For files that are gone from one folder, each with its length: the files that they have become under other endings.
-/// It blocks.
+/// Looks for the encrypted form of each of the `gone` files, which must all be from one directory and come with their
+/// lengths. The result has one entry for each of them. It blocks.
 pub(crate) fn encrypted_forms(gone: &[(PathBuf, u64)]) -> Vec<Option<PathBuf>> {
     let folder = gone.first().and_then(|(path, _)| path.parent());
+    debug_assert!(
+        gone.iter().all(|(path, _)| path.parent() == folder),
+        "only the directory of the first file is searched"
+    );
     let entries = folder
         .map(fs::read_dir)
         .into_iter()
@@ -199,6 +217,7 @@ pub(crate) fn encrypted_forms(gone: &[(PathBuf, u64)]) -> Vec<Option<PathBuf>> {
             name.as_encoded_bytes()
                 .starts_with(start.as_encoded_bytes())
         };
+        // The names are sorted, so all that begin with `IMG_1.` follow each other.
         let alike = present
             .range(start.clone()..)
             .take_while(|(name, _)| starts(name));
@@ -210,8 +229,11 @@ pub(crate) fn encrypted_forms(gone: &[(PathBuf, u64)]) -> Vec<Option<PathBuf>> {
     gone.iter().map(find).collect()
 }
 
-/// Whether a file looks like what ransomware has made of a photo of this length, such as `IMG_1.JPG.locked`. A sidecar
-/// is text, and a program's project file such as `IMG_1.xcf` has quite another length.
+/// Whether the file at `path` looks like what ransomware has made of a `photo` of this `size`, such as
+/// `IMG_1.JPG.locked`.
+///
+/// Harmless files have similar names. But a sidecar is text, and a program's project file such as `IMG_1.xcf` has quite
+/// another length.
 fn is_encrypted_form(path: &Path, photo: &Path, size: u64) -> bool {
     let length = state_at(path).map_or(0, |state| state.size);
     let has_whole_name = path
@@ -223,6 +245,7 @@ fn is_encrypted_form(path: &Path, photo: &Path, size: u64) -> bool {
     let is_binary = || {
         let mut head = Vec::new();
         let read = File::open(path).and_then(|file| file.take(256).read_to_end(&mut head));
+        // Without `error_len`, the only fault is a character that the limit of 256 bytes has cut in two.
         read.is_ok() && str::from_utf8(&head).is_err_and(|error| error.error_len().is_some())
     };
     fits && !arriving::is_temporary(path)

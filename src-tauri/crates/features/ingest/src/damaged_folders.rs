@@ -1,4 +1,9 @@
-//! Reports damaged files by their folders, and stops following a folder in which many have gone bad.
+//! Groups the list in `damaged_files.rs` into one report for each folder, and stops following a folder with much
+//! damage.
+//!
+//! The status line, the page *Household* and `kinfolio damaged` show the reports. Many damaged files in one folder
+//! suggest ransomware or a failing disk. Not all damage can be recognised, so Kinfolio imports no new files from that
+//! folder until a person dismisses the report.
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
@@ -15,16 +20,16 @@ use crate::Ingest;
 use crate::damaged_files::{self, List, Stopped};
 use crate::watched::{self, WatchError};
 
-/// So many damaged files in one folder are no coincidence. That can be ransomware or a failing disk.
+/// Kinfolio stops following a folder that has this many damaged files.
 const MANY: usize = 10;
 
-/// The pause between two looks at whether the files are still there.
+/// The pause between two checks of whether the listed files were repaired or deleted.
 const PAUSE: Duration = Duration::from_secs(60);
 
 /// The damage in one folder that no person has answered.
 #[derive(Clone, Debug, Default)]
 pub struct Report {
-    /// The folder in place or the watched folder, or else the one that the files are in.
+    /// The folder in place or the watched folder that contains the files, or else their own directory.
     pub folder: PathBuf,
     /// Each damaged file, with the original that it was.
     pub files: Vec<(PathBuf, FileHash)>,
@@ -39,7 +44,7 @@ impl Report {
     }
 }
 
-/// The reports, the one with the most files first.
+/// The reports that no person has dismissed, sorted so that the folder with the most damaged files is first.
 pub fn reports(ingest: &Ingest) -> Vec<Report> {
     if damaged_files::read(ingest, |list| {
         list.files.is_empty() && list.stopped.is_empty()
@@ -55,6 +60,8 @@ pub fn reports(ingest: &Ingest) -> Vec<Report> {
     all
 }
 
+/// Assigns each undismissed file to the innermost of the `known` folders that contains it. A stopped folder gets a
+/// report even without files.
 fn by_folder(list: &List, mut known: Vec<PathBuf>) -> Vec<Report> {
     known.extend(list.stopped.keys().map(PathBuf::from));
     known.sort_by_key(|folder| std::cmp::Reverse(folder.as_os_str().len()));
@@ -117,7 +124,7 @@ pub async fn dismiss(ingest: &Ingest, report: &Report) -> Result<()> {
     unless_gone(watched::add(ingest, folder).await)
 }
 
-/// A folder that is gone, or not watched, needs no change.
+/// Ignores the errors that say that a folder is gone or not watched, because such a folder needs no change.
 fn unless_gone(result: Result<(), WatchError>) -> Result<()> {
     match result {
         Err(WatchError::Library(error)) => Err(error),
@@ -125,7 +132,7 @@ fn unless_gone(result: Result<(), WatchError>) -> Result<()> {
     }
 }
 
-/// Stops following folders with much damage, and takes the files off the list that were repaired or deleted.
+/// The worker that stops following folders with much damage, and takes repaired or deleted files off the list.
 pub(crate) struct WatchingDamage;
 
 impl Worker<Ingest> for WatchingDamage {
@@ -140,7 +147,7 @@ impl Worker<Ingest> for WatchingDamage {
     async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
         for report in reports(ingest)
             .iter()
-            .filter(|one| one.is_many() && !one.is_stopped)
+            .filter(|report| report.is_many() && !report.is_stopped)
         {
             stop_following(ingest, &report.folder).await?;
         }
@@ -157,6 +164,8 @@ impl Worker<Ingest> for WatchingDamage {
     }
 }
 
+/// Stops watching the folder at `path`, if it is watched. Its settings are saved first, so that [`dismiss`] can restore
+/// them.
 async fn stop_following(ingest: &Ingest, path: &Path) -> Result<()> {
     let mut watched = watched::list(ingest)?.into_iter().map(|(folder, _)| folder);
     let Some(folder) = watched.find(|folder| folder.path == path) else {
@@ -175,7 +184,8 @@ async fn stop_following(ingest: &Ingest, path: &Path) -> Result<()> {
     unless_gone(watched::remove(ingest, folder.path).await)
 }
 
-/// A file whose whole folder is gone stays on the list, because its disk may only be unplugged. It blocks.
+/// Takes the files off the list that have changed or are gone. A file whose whole directory is gone stays, because its
+/// disk may only be unplugged. It blocks.
 fn forget_changed(ingest: &Ingest) {
     let mut changed: Vec<(OsString, _)> = damaged_files::read(ingest, |list| {
         list.files
@@ -190,6 +200,7 @@ fn forget_changed(ingest: &Ingest) {
     if !changed.is_empty() {
         damaged_files::change(ingest, |list| {
             for (path, state) in changed {
+                // The list was unlocked meanwhile, so an import may have listed the file again with its new state.
                 if list
                     .files
                     .get(&path)

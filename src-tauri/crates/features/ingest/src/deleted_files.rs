@@ -1,4 +1,8 @@
-//! Asks once what becomes of photos whose files in place somebody has deleted. Until the answer they stay as they are.
+//! Keeps the question "Move these photos to the trash too?" for photos whose files in place somebody has deleted.
+//!
+//! Deleting a file never trashes its photo by itself, because the deletion may be an accident. `in_place/absences.rs`
+//! lists the files here, and the page *Household* asks once. Until the answer the photos stay as they are. The list is
+//! a file on this device.
 
 use std::collections::BTreeMap;
 
@@ -10,19 +14,20 @@ use parking_lot::Mutex;
 
 use crate::{Ingest, versions};
 
-/// For each file, by its id as text: whether people have answered.
+/// Whether a person has answered, for each deleted file by its hash in hex.
 type Answered = BTreeMap<String, bool>;
 
-/// The list, once it is read.
+/// The list in memory. `None` until it is first needed.
 #[derive(Default)]
 pub(crate) struct State(Mutex<Option<Answered>>);
 
-/// Reads or changes the list. It blocks.
+/// Runs `work` on a copy of the list, and saves the copy if it has changed. If saving fails, the list stays as it was.
+/// It blocks.
 fn with_list<T>(ingest: &Ingest, work: impl FnOnce(&mut Answered) -> T) -> Result<T> {
     let file = StateFile::<Answered>::json(ingest.layout().deleted_files());
-    let mut kept = ingest.state.deleted_files.0.lock();
-    // Without the list, people are asked again.
-    let before = kept.get_or_insert_with(|| file.read().ok().flatten().unwrap_or_default());
+    let mut cached = ingest.state.deleted_files.0.lock();
+    // An unreadable list counts as empty, which only affects what people are asked.
+    let before = cached.get_or_insert_with(|| file.read().ok().flatten().unwrap_or_default());
     let mut list = before.clone();
     let result = work(&mut list);
     if list != *before {
@@ -53,12 +58,13 @@ pub(crate) fn forget_returned(ingest: &Ingest) -> Result<()> {
         .iter()
         .filter(|id| ingest.stores().in_place.is_there(id));
     let back = Vec::from_iter(back.map(FileHash::to_string));
+    // `back` has the order of the list's keys, so it is sorted.
     with_list(ingest, |list| {
         list.retain(|id, _| back.binary_search(id).is_err());
     })
 }
 
-/// The deleted files that people have to be asked about, as far as the view shows them. It blocks.
+/// The deleted files that people still have to be asked about, among the photos that `view` shows. It blocks.
 ///
 /// # Errors
 /// The catalogue cannot be read.
@@ -70,7 +76,8 @@ pub fn unanswered(ingest: &Ingest, view: &View) -> Result<Vec<FileHash>> {
     let mut ids = Vec::new();
     for id in open {
         let photo = view.photo(&id)?.filter(versions::is_latest);
-        // The deleted file may be a second copy that has got stars, while the first one is still in its folder.
+        // A photo is not offered while any of its versions has a file. The deleted file may be a second copy that has
+        // got stars, while the first copy is still in its folder.
         let has_file = |id: &FileHash| !ingest.stores().in_place.folders_of(id).is_empty();
         let is_deleted = |photo: PhotoFile| {
             !photo.trashed && !photo.purged && !photo.versions.iter().any(has_file)

@@ -1,5 +1,11 @@
-//! Records that a further source was told that a photo is there. That source may delete its file, so the photo has to
-//! outlast the undo of its import, whether that comes before or after.
+//! Records that a second source has delivered a photo that the library already had.
+//!
+//! For example, a parent imports a card, and a phone then offers one of the same photos. The phone is told that the
+//! photo is there, and may delete its own file. If the parent undoes the import, that photo must not go to the trash
+//! with the others. So the delivery is recorded, and the undo spares the photo. If the undo came first, the delivery
+//! takes the photo out of the trash again.
+//!
+//! Admission calls [`record`] for duplicates, and so do the routes by which phones ask whether a photo is known.
 
 use kinfolio_catalog::{
     FeatureLevel, FileHash, HistoryEvent, LibraryEdit, PhotoChange, SenderId, View,
@@ -10,8 +16,10 @@ use kinfolio_core::reading::labels;
 use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, edit_context, payloads, send};
 
-/// Records it once for each of these photos, unless the same `sender` has uploaded it. A photo that a person has moved
-/// to the trash stays there. One that comes back leaves the albums that links show.
+/// Records a further delivery of these photos, once for each, unless `sender` has uploaded the photo itself.
+///
+/// A photo that the undo of its import has trashed comes back, but leaves the albums that links show. A photo that a
+/// person has trashed stays in the trash.
 ///
 /// # Errors
 /// The ledger cannot write.
@@ -38,6 +46,7 @@ pub async fn record(core: &Core, sender: Option<SenderId>, ids: Vec<FileHash>) -
                 new.push(id);
             }
         }
+        // No person has agreed that visitors see a photo that comes back by itself.
         let mut shared = Vec::new();
         if !albums.is_empty() {
             shared.extend(labels::shared_albums(view)?.into_keys());
@@ -64,7 +73,7 @@ pub async fn record(core: &Core, sender: Option<SenderId>, ids: Vec<FileHash>) -
     Ok(())
 }
 
-/// Whether the last thing that moved a photo to or from the trash was the undo of its import.
+/// Whether the last edit that moved a photo to or from the trash was the undo of its import.
 pub(crate) fn is_import_undone(view: &View, id: &FileHash) -> Result<bool> {
     let mut added = None;
     let mut is_undone = false;

@@ -1,17 +1,21 @@
-//! Draws the previews of photos that were recorded without them. Decoding a HEIC photo takes far longer than
-//! storing it, so an import stores all files first.
+//! Draws the previews of photos that were recorded without them, which are called *undrawn*.
 //!
-//! The catalogue lists the undrawn photos, so nothing is forgotten if an import ends early or its device is lost.
+//! Decoding a HEIC photo takes far longer than storing it, so an import stores all files first. The catalogue lists the
+//! undrawn photos, so none is forgotten if an import ends early or its device is lost.
 //!
-//! An import that a person starts ends only when its previews are drawn. Those of a watched folder, or of an import
-//! that was cancelled or interrupted, are drawn in the background. While that device is off, any other one with the
-//! original draws them. A restored device draws only those that are opened, until a person changes something on it.
-//! Uploads get their previews at once. So do imports on a device that keeps only some originals, or below feature level
-//! 3.
+//! Who draws the previews depends on how the photo came:
 //!
-//! An undrawn photo has an empty thumbhash. A request for its thumbnail waits for the real preview, unless it has
-//! `placeholder=true` and the file contains a small picture of the same shape. That picture can be wrong or show what
-//! was cropped away, so it is never stored. The viewer, links, other devices, recognition and look-alikes never use it.
+//! - An import that a person has started draws them itself, and ends only then.
+//! - After an import from a watched folder, or one that was cancelled or interrupted, `DrawingLeftovers` draws them.
+//!   While that device is off, any other device with the original does. A restored device draws only the photos that
+//!   are opened, until a person changes something on it.
+//! - Uploads get their previews at once. So do imports on a device that keeps only some originals, or below feature
+//!   level 3.
+//!
+//! An undrawn photo has an empty thumbhash. A request for its thumbnail waits for the real preview, unless the request
+//! has `placeholder=true` and the file contains a small picture of the same shape. That picture can be wrong or show
+//! what was cropped away, so it is never stored. The viewer, links, other devices, recognition and look-alikes never
+//! use it.
 
 use std::collections::VecDeque;
 use std::iter;
@@ -36,23 +40,26 @@ use tokio::time::Instant;
 use crate::Ingest;
 use crate::batch::Batch;
 
-/// About as many photos as a screen shows.
-const LOOKED_AT_MAX: usize = 100;
+/// The most photos that are drawn ahead of the others, which is about as many as a screen shows.
+const VIEWED_MAX: usize = 100;
 
-/// After this many previews could not be stored, the rest would probably be decoded in vain.
+/// Drawing stops after this many previews could not be stored, because the rest would probably be decoded in vain.
 const FAILURES_MAX: usize = 100;
 
 /// The pause before photos whose originals could not be read are tried again.
 const UNREADABLE_PAUSE: Duration = Duration::from_secs(30);
 
-/// The photos whose placeholders were shown, the latest first.
+/// The undrawn photos that somebody is looking at. They are drawn before all others.
 #[derive(Default)]
-pub(crate) struct LookedAt {
+pub(crate) struct ViewedPhotos {
+    /// The photos whose placeholders were requested, the latest first.
     photos: Mutex<VecDeque<FileHash>>,
+    /// Wakes [`DrawingLeftovers`].
     wake: watch::Sender<()>,
 }
 
-/// Whether an import may record photos undrawn. A device that keeps only some originals could drop one too early.
+/// Whether an import may record photos before their previews are drawn. A device that keeps only some originals may
+/// not, because it could drop an original before it has drawn the previews.
 pub(crate) fn may_defer(ingest: &Ingest) -> Result<bool> {
     Ok(
         feature_level::level(ingest)? >= FeatureLevel::LATER_PREVIEWS
@@ -60,7 +67,8 @@ pub(crate) fn may_defer(ingest: &Ingest) -> Result<bool> {
     )
 }
 
-/// The small picture inside an undrawn photo that this device has added. Its previews are drawn next.
+/// Returns the small picture inside an undrawn photo that this device has added, and moves the photo to the front of
+/// the queue for drawing. `None` for other photos, and if the file has no such picture or the real preview exists.
 ///
 /// # Errors
 /// The catalogue cannot be read.
@@ -73,10 +81,10 @@ pub async fn placeholder(ingest: &Ingest, id: FileHash) -> Result<Option<Bytes>>
             }) {
                 return Ok(None);
             }
-            let mut photos = here.state.looked_at.photos.lock();
+            let mut photos = here.state.viewed.photos.lock();
             photos.retain(|other| *other != id);
             photos.push_front(id);
-            photos.truncate(LOOKED_AT_MAX);
+            photos.truncate(VIEWED_MAX);
             drop(photos);
             let previews = &here.stores().previews;
             let is_drawn = previews.path(&id, PreviewSize::Small).is_file();
@@ -90,22 +98,25 @@ pub async fn placeholder(ingest: &Ingest, id: FileHash) -> Result<Option<Bytes>>
         .await
 }
 
-/// Lets [`DrawingLeftovers`] look for work.
+/// Makes [`DrawingLeftovers`] look for work.
 pub(crate) fn wake(ingest: &Ingest) {
-    ingest.state.looked_at.wake.send_replace(());
+    ingest.state.viewed.wake.send_replace(());
 }
 
-/// The photos, each after all that somebody is looking at by then.
-pub(crate) fn after_those_looked_at(
+/// Yields `photos`, but before each of them all the photos that somebody is looking at by then.
+pub(crate) fn viewed_first(
     ingest: &Ingest,
     mut photos: impl Iterator<Item = FileHash>,
 ) -> impl Iterator<Item = FileHash> {
-    let looked_at = || ingest.state.looked_at.photos.lock().pop_front();
-    iter::from_fn(move || looked_at().or_else(|| photos.next()))
+    let viewed = || ingest.state.viewed.photos.lock().pop_front();
+    iter::from_fn(move || viewed().or_else(|| photos.next()))
 }
 
-/// Draws photos and records the results. A photo whose original cannot be read stays undrawn. So does one whose
-/// previews cannot be stored, and that error is returned at the end.
+/// Draws the previews of `photos` in parallel, and records the results.
+///
+/// A photo whose original cannot be read stays undrawn, which is no error. If previews cannot be stored, the other
+/// photos are still drawn and the error is returned at the end. Only a full disk or [`FAILURES_MAX`] errors end the
+/// work early.
 pub(crate) async fn draw_all(
     ingest: &Ingest,
     photos: impl Iterator<Item = FileHash> + Send,
@@ -146,7 +157,7 @@ pub(crate) async fn draw_all(
     failures.pop().map_or(Ok(()), Err)
 }
 
-/// `None` if there is nothing to record.
+/// Draws the previews of one photo. `None` if it needs none or its original cannot be read. It blocks.
 fn draw(ingest: &Ingest, id: FileHash) -> Result<Option<Drawing>> {
     let photo = ingest.projection().view().photo(&id)?;
     let Some(photo) = photo.filter(|photo| photo.metadata.is_undrawn && !photo.purged) else {
@@ -156,7 +167,7 @@ fn draw(ingest: &Ingest, id: FileHash) -> Result<Option<Drawing>> {
     let failed = |error| preview_error(ingest.layout().root(), error);
     match previews.drawing(&id, &ingest.stores().originals, photo.metadata.orientation) {
         Ok(drawing) if ingest.projection().view().contains_unpurged(&id)? => Ok(Some(drawing)),
-        // A purge may have deleted its other files meanwhile.
+        // previews.remove => The photo was purged while it was drawn, so the new previews must not stay on disk.
         Ok(_) => previews.remove(&id).map(|()| None).map_err(failed),
         Err(PreviewError::Original(error)) => {
             if matches!(error, OriginalError::Damaged { .. }) {
@@ -168,8 +179,8 @@ fn draw(ingest: &Ingest, id: FileHash) -> Result<Option<Drawing>> {
     }
 }
 
-/// Draws what somebody looks at. While no import runs, it also draws the other undrawn photos of this device, and those
-/// of devices that are out of reach.
+/// The worker that draws the photos that somebody is looking at. While no import runs, it also draws the other undrawn
+/// photos of this device, and those of devices that are out of reach.
 #[derive(Default)]
 pub(crate) struct DrawingLeftovers {
     /// When a round last ended with photos that it could not draw.
@@ -183,7 +194,7 @@ impl Worker<Ingest> for DrawingLeftovers {
     const COLLECT: Duration = Duration::from_millis(200);
 
     fn own_changes(ingest: &Ingest) -> Option<watch::Receiver<()>> {
-        Some(ingest.state.looked_at.wake.subscribe())
+        Some(ingest.state.viewed.wake.subscribe())
     }
 
     async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
@@ -197,7 +208,8 @@ impl Worker<Ingest> for DrawingLeftovers {
         } else {
             leftovers(ingest).await?
         };
-        // The device that added them may come back, and goes on by itself.
+        // The round stops when an import starts or a further device comes into reach. That device may have added the
+        // photos, and draws them itself.
         let others = within_reach(ingest, None).len();
         let goes_on = || !ingest.is_importing() && within_reach(ingest, None).len() <= others;
         let readable = photos
@@ -206,9 +218,10 @@ impl Worker<Ingest> for DrawingLeftovers {
             .filter(|id| ingest.stores().originals.can_read(id));
         draw_all(
             ingest,
-            after_those_looked_at(ingest, readable.take_while(|_| goes_on())),
+            viewed_first(ingest, readable.take_while(|_| goes_on())),
         )
         .await?;
+        // A whole round has drawn none of the photos, so trying again at once would not help.
         if !photos.is_empty() && goes_on() && leftovers(ingest).await? == photos {
             self.incomplete_at = Some(Instant::now());
         }
@@ -218,6 +231,7 @@ impl Worker<Ingest> for DrawingLeftovers {
     }
 }
 
+/// The undrawn photos that this device or a device out of reach has added.
 async fn leftovers(ingest: &Ingest) -> Result<Vec<FileHash>> {
     let others = within_reach(ingest, None);
     ingest

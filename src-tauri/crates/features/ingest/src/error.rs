@@ -1,4 +1,4 @@
-//! Why a request to this crate fails, with what the user needs to fix it.
+//! The errors of imports and uploads. Each text says what the user can do, and each has a stable code for the API.
 
 use kinfolio_core::error::{Code, FeatureError, LibraryError};
 use kinfolio_ingest_pipeline::ImportError;
@@ -42,8 +42,9 @@ pub enum IngestError {
     #[error(
         "this file belongs to an encrypted backup of Kinfolio, so it was not added: restore the backup with its recovery key"
     )]
+    /// The uploaded file is part of an encrypted Kinfolio backup.
     OfBackup,
-    /// The import failed.
+    /// The pipeline has failed.
     #[error(transparent)]
     Import(ImportError),
 }
@@ -63,6 +64,7 @@ impl FeatureError for IngestError {
 }
 
 impl Ingest {
+    /// Converts an error of the pipeline. A full disk becomes the same error as everywhere else in the library.
     pub(crate) fn import_error(&self, error: ImportError) -> LibraryError {
         match error {
             ImportError::DiskFull { .. } => self.disk_full(),

@@ -1,4 +1,7 @@
-//! A list of files with a reason for each, which may have millions of entries.
+//! A list of files with a reason for each, such as the rejected files on the receipt of an import or a check.
+//!
+//! The list may have millions of entries, and the status of a job is cloned for each request. So only the first
+//! [`FIRST_MAX`] entries are in memory, and the others go to a temporary file.
 
 use std::io::{self, BufReader, BufWriter, Write};
 use std::path::Path;
@@ -17,18 +20,23 @@ pub type Entry = (String, Message);
 /// The stored form of an entry: the path, the sentence and its values.
 type Stored = (String, String, Vec<(String, String)>);
 
-/// The list. A clone keeps the length that it had, and must not be added to.
+/// The list. Clones share the temporary file, so only the original may be added to. A clone keeps the length that it
+/// had.
 #[derive(Clone, Debug, Default)]
 pub struct FileList {
     count: u64,
     first: Vec<Entry>,
-    /// `None` with more than [`FIRST_MAX`] entries if the others were not kept.
+    /// The temporary file with the entries after `first`. `None` if there are none, or if they could not be written.
     rest: Option<Arc<Mutex<BufWriter<NamedTempFile>>>>,
 }
 
 impl FileList {
     /// A list of which only the first entries are known.
     pub(crate) fn partial(count: u64, first: Vec<Entry>) -> Self {
+        debug_assert!(
+            count >= first.len() as u64,
+            "the count includes the listed entries"
+        );
         Self {
             count,
             first,
@@ -46,7 +54,7 @@ impl FileList {
         &self.first
     }
 
-    /// The same count with only a few entries.
+    /// A list with the same count, but only the first `length` entries.
     pub(crate) fn shortened(&self, length: usize) -> Self {
         Self::partial(
             self.count,
@@ -54,7 +62,7 @@ impl FileList {
         )
     }
 
-    /// Adds an entry. It counts even if it cannot be written to a file in `scratch`.
+    /// Adds an entry. The temporary file is created in `scratch`. An entry counts even if it cannot be written there.
     pub(crate) fn push(&mut self, scratch: &Path, (path, reason): Entry) {
         self.count += 1;
         if self.first.len() < FIRST_MAX {
@@ -66,6 +74,7 @@ impl FileList {
             self.rest = file.ok().map(|file| Arc::new(BufWriter::new(file).into()));
         }
         let stored = (path, reason.sentence(), reason.values().collect::<Vec<_>>());
+        // After a failed write the file has a gap, so it is dropped, and `all` reports an error.
         self.rest
             .take_if(|file| serde_json::to_writer(&mut *file.lock(), &stored).is_err());
     }

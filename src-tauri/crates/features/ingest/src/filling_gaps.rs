@@ -1,10 +1,12 @@
-//! Merges what files say about photos that already exist, for example a Takeout that is imported
-//! after the phone.
+//! Merges the details from files into photos that already exist, such as a Takeout that is imported after the phone.
 //!
-//! The result is the same as if these files had come first, except that changes by the user are
-//! kept. Each photo is written at most once for everything that one file says. Photos with the same
-//! new data are written together, and photos without new data are not written. This module does not
-//! know where the files come from.
+//! The result is the same as if these files had come first, except that a file only fills gaps and never replaces what
+//! a person has entered. If a parent has corrected a caption or removed a tag, importing the old sidecar again must not
+//! undo that. The receipt names a value that differs instead.
+//!
+//! Admission collects the details in a [`MetadataMerger`], which turns them into edits. Each photo is written at most
+//! once for all that one file says. Photos with the same new details share an edit, and photos without new details are
+//! not written. This module does not know where the files come from.
 
 use std::collections::BTreeMap;
 
@@ -20,17 +22,17 @@ use kinfolio_formats::Described;
 use kinfolio_formats::xmp::packed;
 use kinfolio_messages::Message;
 
-use crate::record::{own_fields, united};
+use crate::record::{merge_labels, own_fields};
 use crate::{Ingest, messages};
 
-/// Photos that may wait until their metadata is written.
+/// The details are written once this many photos wait.
 const WAITING_MAX: usize = 1_000;
 
-/// Bytes of edits that are sent together: well within a block. Sidecars can be large.
+/// The most bytes of edits that are sent together, which is well within a block. Sidecars can make edits large.
 const BYTES_MAX: usize = 2 << 20;
 
-/// Splits edits into groups that the ledger takes at once.
-pub(crate) fn together(edits: Vec<Bytes>) -> Vec<Vec<Bytes>> {
+/// Splits edits into groups of at most [`BYTES_MAX`], and keeps their order. A larger edit is a group of its own.
+pub(crate) fn split_into_groups(edits: Vec<Bytes>) -> Vec<Vec<Bytes>> {
     let mut groups: Vec<Vec<Bytes>> = Vec::new();
     let mut bytes = BYTES_MAX;
     for edit in edits {
@@ -52,9 +54,9 @@ pub(crate) fn change_of(ingest: &Ingest, described: Described) -> PhotoChange {
     let position = described.position;
     let position = position.and_then(|at| Position::new(at.lat, at.lon));
     PhotoChange {
-        add_tags: united(LabelKind::Tags, &[], &described.tags),
-        add_albums: united(LabelKind::Albums, &[], &described.albums),
-        add_people: united(LabelKind::People, &[], &described.people),
+        add_tags: merge_labels(LabelKind::Tags, &[], &described.tags),
+        add_albums: merge_labels(LabelKind::Albums, &[], &described.albums),
+        add_people: merge_labels(LabelKind::People, &[], &described.people),
         caption: described.caption.filter(|caption| !caption.is_empty()),
         title: described.title,
         rating: described.rating.filter(|rating| *rating > 0),
@@ -65,7 +67,7 @@ pub(crate) fn change_of(ingest: &Ingest, described: Described) -> PhotoChange {
         position: position.map(Some),
         adjustments: described.adjustments,
         fields: fields.map(|(name, value)| (name, Some(value))).collect(),
-        // Kinfolio's own sidecars say nothing that the ledger does not know.
+        // A sidecar that Kinfolio has exported says nothing that the ledger does not know.
         sidecar: described
             .sidecar
             .filter(|packed| !packed::is_own(packed))
@@ -74,18 +76,21 @@ pub(crate) fn change_of(ingest: &Ingest, described: Described) -> PhotoChange {
     }
 }
 
-/// Photos with metadata from files that is not written yet.
+/// Collects the details from files until they are written.
 #[derive(Debug, Default)]
 pub(crate) struct MetadataMerger {
-    waiting: BTreeMap<FileHash, Vec<Told>>,
+    /// The details for each photo. A photo has more than one entry only if its files contradict each other.
+    waiting: BTreeMap<FileHash, Vec<FileDetails>>,
 }
 
-/// The metadata from one file.
+/// The details from one file, or from several files that agree.
 #[derive(Debug)]
-struct Told {
+struct FileDetails {
+    /// The escaped path of the file, for the receipt.
     path: String,
     change: PhotoChange,
-    /// Albums that the user asked for.
+    /// The albums that the person has named for the import. Unlike those in `change`, they apply even if somebody has
+    /// removed the photo from them before.
     asked: Vec<String>,
 }
 
@@ -100,9 +105,9 @@ pub(crate) struct MergedEdits {
     pub(crate) differing: Vec<(String, Vec<Message>)>,
 }
 
-/// The new part of a file's metadata.
+/// The part of a file's details that is new to its photo.
 #[derive(Default)]
-struct News {
+struct NewDetails {
     /// Values for fields that are still empty, and new labels.
     fills: PhotoChange,
     /// `fills`, plus the values that differ from the current ones.
@@ -112,8 +117,7 @@ struct News {
 }
 
 impl MetadataMerger {
-    /// Adds what the file at `path` says about its photo, and the albums that the user chose for
-    /// it.
+    /// Collects what the file at `path` says about the photo `id`, and the albums that the person has named for it.
     pub(crate) fn note(
         &mut self,
         id: FileHash,
@@ -126,13 +130,13 @@ impl MetadataMerger {
         }
         let all = self.waiting.entry(id).or_default();
         let change = match all.last_mut() {
-            Some(last) => match joined(&mut last.change, change) {
+            Some(last) => match merge_unless_conflicting(&mut last.change, change) {
                 None => return,
                 Some(other) => other,
             },
             None => change,
         };
-        all.push(Told {
+        all.push(FileDetails {
             path,
             change,
             asked: asked.to_vec(),
@@ -149,21 +153,21 @@ impl MetadataMerger {
         self.waiting.is_empty()
     }
 
-    /// Takes one file's metadata for each photo. If several files contradict each other, the others
-    /// follow after that is written.
+    /// Takes the first entry of each photo. The contradicting entries stay, and are taken after the first ones are
+    /// written.
     pub(crate) fn take(&mut self) -> MetadataMerger {
         let mut first = BTreeMap::new();
-        for (id, told) in &mut self.waiting {
-            first.insert(*id, vec![told.remove(0)]);
+        for (id, incoming) in &mut self.waiting {
+            first.insert(*id, vec![incoming.remove(0)]);
         }
-        self.waiting.retain(|_, told| !told.is_empty());
+        self.waiting.retain(|_, incoming| !incoming.is_empty());
         MetadataMerger { waiting: first }
     }
 
-    /// The edits that merge the metadata into the photos.
+    /// Compares the collected details with the photos, and returns the edits for what is new.
     pub(crate) fn edits(self, view: &View, context: EditContext) -> Result<MergedEdits> {
-        let mut united = MergedEdits::default();
-        // Older devices cannot store differing values, so those are only reported.
+        let mut merged = MergedEdits::default();
+        // Below `FOUND_VALUES` the ledger cannot store a differing value without applying it, so it is only reported.
         let level = view.snapshot().levels()?.level();
         let keeps_all = level >= FeatureLevel::FOUND_VALUES;
         let edit = |photos, change| {
@@ -173,41 +177,45 @@ impl MetadataMerger {
                 LibraryEdit::Change { photos, change }
             }
         };
-        // Keyed by their bytes without the photos.
+        // Photos with equal changes share one edit. The key is the encoded change without any photos.
         let mut alike: BTreeMap<Bytes, (PhotoChange, Vec<FileHash>)> = BTreeMap::new();
-        for (id, told) in self.waiting {
+        for (id, incoming) in self.waiting {
             let Some(photo) = view.photo(&id)?.filter(|photo| !photo.purged) else {
                 continue;
             };
-            for Told {
+            for FileDetails {
                 path,
                 mut change,
                 asked,
-            } in told
+            } in incoming
             {
                 change.title.take_if(|_| level < FeatureLevel::TITLES);
-                for (photos, change) in take_decisions(view, &photo, &mut change)? {
+                for (photos, change) in take_display_changes(view, &photo, &mut change)? {
                     if change != PhotoChange::default() && level >= change.level() {
-                        united
+                        merged
                             .edits
                             .push(LibraryEdit::Change { photos, change }.encode_on(context));
                     }
                 }
-                let mut news = news(view, &photo, change)?;
+                let mut new_details = new_details(view, &photo, change)?;
                 let asked = asked.iter().filter(|_| !photo.trashed);
                 let asked = asked.filter(|album| !photo.albums.contains(album));
                 for album in asked {
-                    for change in [&mut news.fills, &mut news.all] {
+                    for change in [&mut new_details.fills, &mut new_details.all] {
                         if !change.add_albums.contains(album) {
                             change.add_albums.push(album.clone());
                         }
                     }
                 }
-                united.completed += u64::from(news.fills != PhotoChange::default());
-                if !news.differing.is_empty() {
-                    united.differing.push((path, news.differing));
+                merged.completed += u64::from(new_details.fills != PhotoChange::default());
+                if !new_details.differing.is_empty() {
+                    merged.differing.push((path, new_details.differing));
                 }
-                let change = if keeps_all { news.all } else { news.fills };
+                let change = if keeps_all {
+                    new_details.all
+                } else {
+                    new_details.fills
+                };
                 if change != PhotoChange::default() {
                     let key = edit(Vec::new(), change.clone()).encode();
                     let all = alike.entry(key).or_insert((change, Vec::new()));
@@ -217,15 +225,15 @@ impl MetadataMerger {
         }
         let edits = alike.into_values();
         let edits = edits.map(|(change, photos)| edit(photos, change).encode_on(context));
-        united.edits.extend(edits);
-        Ok(united)
+        merged.edits.extend(edits);
+        Ok(merged)
     }
 }
 
-/// Adds another file's metadata. Returns it if the two contradict each other.
-fn joined(to: &mut PhotoChange, other: PhotoChange) -> Option<PhotoChange> {
-    fn fits<T: PartialEq>(one: Option<&T>, other: Option<&T>) -> bool {
-        one.is_none() || other.is_none() || one == other
+/// Merges `other` into `to`. If the two contradict each other, `to` stays as it is and `other` is returned.
+fn merge_unless_conflicting(to: &mut PhotoChange, other: PhotoChange) -> Option<PhotoChange> {
+    fn fits<T: PartialEq>(own: Option<&T>, other: Option<&T>) -> bool {
+        own.is_none() || other.is_none() || own == other
     }
     let own = other.fields.iter();
     let fit = fits(to.caption.as_ref(), other.caption.as_ref())
@@ -266,34 +274,37 @@ fn joined(to: &mut PhotoChange, other: PhotoChange) -> Option<PhotoChange> {
     None
 }
 
-/// Takes out how a photo is shown, with the files that each change is for. What somebody has decided before is dropped.
-/// Each becomes an edit of its own, because older devices skip those that hide or archive.
-fn take_decisions(
+/// Takes the values out of `incoming` that say how a photo is shown, and returns them as changes with the files that
+/// each is for. A value that somebody has set before is dropped.
+///
+/// The adjustments and the visibility become separate edits, because older devices skip an edit that hides or archives.
+fn take_display_changes(
     view: &View,
     photo: &PhotoFile,
-    told: &mut PhotoChange,
+    incoming: &mut PhotoChange,
 ) -> Result<Vec<(Vec<FileHash>, PhotoChange)>> {
-    if !told.sets_visibility() && told.adjustments.is_none() && told.separate.is_none() {
+    if !incoming.sets_visibility() && incoming.adjustments.is_none() && incoming.separate.is_none()
+    {
         return Ok(Vec::new());
     }
     let past = Past::of(view, &photo.id)?;
     let visibility = PhotoChange {
-        hidden: told
+        hidden: incoming
             .hidden
             .take()
             .filter(|_| !past.said(|by| by.hidden.is_some())),
-        archived: told
+        archived: incoming
             .archived
             .take()
             .filter(|_| !past.said(|by| by.archived.is_some())),
         ..PhotoChange::default()
     };
     let picture = PhotoChange {
-        adjustments: told
+        adjustments: incoming
             .adjustments
             .take()
             .filter(|_| photo.is_picture() && !past.said(|by| by.adjustments.is_some())),
-        separate: told.separate.take(),
+        separate: incoming.separate.take(),
         ..PhotoChange::default()
     };
     Ok(vec![
@@ -302,37 +313,41 @@ fn take_decisions(
     ])
 }
 
-/// The new part of a file's metadata. Values that the photo had at any time before are not new: the
-/// user has changed them since, or still sees them.
-fn news(view: &View, photo: &PhotoFile, told: PhotoChange) -> Result<News> {
-    let mut told = without(told, photo);
-    let mut news = News::default();
-    // Usually the same sidecar as before, which is cheap to find out.
-    if let Some(sidecar) = &told.sidecar
+/// Finds the part of a file's details that is new. A value that the photo has had at any time is not new: either the
+/// photo still shows it, or a person has changed it since.
+fn new_details(view: &View, photo: &PhotoFile, incoming: PhotoChange) -> Result<NewDetails> {
+    let mut incoming = without_shown_values(incoming, photo);
+    let mut new_details = NewDetails::default();
+    // The sidecar is usually the one in the photo's record, and checking that is cheaper than reading the history.
+    if let Some(sidecar) = &incoming.sidecar
         && view
             .added(&photo.id)?
             .is_some_and(|by| by.sidecar == *sidecar)
     {
-        told.sidecar = None;
+        incoming.sidecar = None;
     }
-    if told == PhotoChange::default() {
-        return Ok(news);
+    if incoming == PhotoChange::default() {
+        return Ok(new_details);
     }
     let past = Past::of(view, &photo.id)?;
-    news.fills.add_tags = past.new_labels(LabelKind::Tags, &told.add_tags, &photo.tags);
-    news.fills.add_albums = past.new_labels(LabelKind::Albums, &told.add_albums, &photo.albums);
-    news.fills.add_people = past.new_labels(LabelKind::People, &told.add_people, &photo.people);
-    news.all = news.fills.clone();
-    let is_known = |one: &Vec<u8>| past.knew(|by| by.sidecar.as_ref() == Some(one));
-    news.all.sidecar = told.sidecar.filter(|one| !is_known(one));
-    let News {
+    new_details.fills.add_tags = past.new_labels(LabelKind::Tags, &incoming.add_tags, &photo.tags);
+    new_details.fills.add_albums =
+        past.new_labels(LabelKind::Albums, &incoming.add_albums, &photo.albums);
+    new_details.fills.add_people =
+        past.new_labels(LabelKind::People, &incoming.add_people, &photo.people);
+    new_details.all = new_details.fills.clone();
+    let is_known = |sidecar: &Vec<u8>| past.knew(|by| by.sidecar.as_ref() == Some(sidecar));
+    new_details.all.sidecar = incoming.sidecar.filter(|sidecar| !is_known(sidecar));
+    let NewDetails {
         fills,
         all,
         differing,
-    } = &mut news;
-    if let Some(caption) = told
+    } = &mut new_details;
+    // Each value below follows the same rule. It is ignored if the photo has had it before, fills the gap if the photo
+    // never had such a value, and is otherwise reported as differing.
+    if let Some(caption) = incoming
         .caption
-        .filter(|one| !past.said(|by| by.caption.as_ref() == Some(one)))
+        .filter(|caption| !past.said(|by| by.caption.as_ref() == Some(caption)))
     {
         if past.said(|by| by.caption.is_some()) {
             differing.push(messages::CAPTION_DIFFERS.with("told", &caption));
@@ -341,9 +356,9 @@ fn news(view: &View, photo: &PhotoFile, told: PhotoChange) -> Result<News> {
         }
         all.caption = Some(caption);
     }
-    if let Some(title) = told
+    if let Some(title) = incoming
         .title
-        .filter(|one| !past.said(|by| by.title.as_ref() == Some(one)))
+        .filter(|title| !past.said(|by| by.title.as_ref() == Some(title)))
     {
         if !photo.title.is_empty() || past.said(|by| by.title.is_some()) {
             differing.push(messages::TITLE_DIFFERS.with("told", &title));
@@ -351,9 +366,9 @@ fn news(view: &View, photo: &PhotoFile, told: PhotoChange) -> Result<News> {
             (fills.title, all.title) = (Some(title.clone()), Some(title));
         }
     }
-    if let Some(rating) = told
+    if let Some(rating) = incoming
         .rating
-        .filter(|one| !past.said(|by| by.rating == Some(*one)))
+        .filter(|rating| !past.said(|by| by.rating == Some(*rating)))
     {
         if past.said(|by| by.rating.is_some()) {
             differing.push(messages::RATING_DIFFERS.with("told", rating));
@@ -362,7 +377,7 @@ fn news(view: &View, photo: &PhotoFile, told: PhotoChange) -> Result<News> {
         }
         all.rating = Some(rating);
     }
-    if told.favorite.is_some() && !past.said(|by| by.favorite == Some(true)) {
+    if incoming.favorite.is_some() && !past.said(|by| by.favorite == Some(true)) {
         if past.said(|by| by.favorite.is_some()) {
             differing.push(messages::FAVORITE_DIFFERS.into());
         } else {
@@ -370,9 +385,9 @@ fn news(view: &View, photo: &PhotoFile, told: PhotoChange) -> Result<News> {
         }
         all.favorite = Some(true);
     }
-    let taken = told.taken_at;
+    let taken = incoming.taken_at;
     let is_same = |by: &PhotoChange, wall_ms| by.taken_at.is_some_and(|at| at.wall_ms == wall_ms);
-    if let Some(at) = taken.filter(|one| !past.knew(|by| is_same(by, one.wall_ms))) {
+    if let Some(at) = taken.filter(|at| !past.knew(|by| is_same(by, at.wall_ms))) {
         if past.said(|by| by.taken_at.is_some()) {
             differing.push(messages::DATE_DIFFERS.with("told", at));
         } else {
@@ -380,11 +395,12 @@ fn news(view: &View, photo: &PhotoFile, told: PhotoChange) -> Result<News> {
         }
         all.taken_at = Some(at);
     }
-    let is_same = |by: &PhotoChange, at| by.position.flatten().is_some_and(|one| one.is_near(at));
-    if let Some(at) = told
+    let is_same =
+        |by: &PhotoChange, at| by.position.flatten().is_some_and(|known| known.is_near(at));
+    if let Some(at) = incoming
         .position
         .flatten()
-        .filter(|one| !past.knew(|by| is_same(by, *one)))
+        .filter(|at| !past.knew(|by| is_same(by, *at)))
     {
         if past.said(|by| by.position.is_some()) {
             let place = format!("{:.5}, {:.5}", at.lat, at.lon);
@@ -394,51 +410,58 @@ fn news(view: &View, photo: &PhotoFile, told: PhotoChange) -> Result<News> {
         }
         all.position = Some(Some(at));
     }
-    for (name, value) in told.fields {
+    for (name, value) in incoming.fields {
         if past.said(|by| by.fields.get(&name) == Some(&value)) {
             continue;
         }
         if past.said(|by| by.fields.contains_key(&name)) {
             let text = value.as_deref().unwrap_or_default();
-            let said = messages::FIELD_DIFFERS.with("field", &name);
-            differing.push(said.with("told", text));
+            let message = messages::FIELD_DIFFERS.with("field", &name);
+            differing.push(message.with("told", text));
         } else {
             drop(fills.fields.insert(name.clone(), value.clone()));
         }
         all.fields.insert(name, value);
     }
-    Ok(news)
+    Ok(new_details)
 }
 
-/// The file's metadata without the values that the photo already shows.
-fn without(mut told: PhotoChange, photo: &PhotoFile) -> PhotoChange {
-    told.add_tags.retain(|label| !photo.tags.contains(label));
-    told.add_albums
+/// Removes the values that the photo already shows from a file's details.
+fn without_shown_values(mut incoming: PhotoChange, photo: &PhotoFile) -> PhotoChange {
+    incoming
+        .add_tags
+        .retain(|label| !photo.tags.contains(label));
+    incoming
+        .add_albums
         .retain(|label| !photo.albums.contains(label));
-    told.add_people
+    incoming
+        .add_people
         .retain(|label| !photo.people.contains(label));
-    told.caption = told.caption.filter(|one| *one != photo.caption);
-    told.title = told
+    incoming.caption = incoming.caption.filter(|caption| *caption != photo.caption);
+    incoming.title = incoming
         .title
-        .filter(|one| *one != photo.title && *one != photo.caption);
-    told.rating = told.rating.filter(|one| *one != photo.rating);
-    told.favorite = told.favorite.filter(|one| *one != photo.favorite);
+        .filter(|title| *title != photo.title && *title != photo.caption);
+    incoming.rating = incoming.rating.filter(|rating| *rating != photo.rating);
+    incoming.favorite = incoming
+        .favorite
+        .filter(|favorite| *favorite != photo.favorite);
     let shown = photo.taken_at.wall_ms;
-    told.taken_at = told.taken_at.filter(|one| one.wall_ms != shown);
+    incoming.taken_at = incoming.taken_at.filter(|at| at.wall_ms != shown);
     let shows = |at: &Option<Position>| match (at, photo.position) {
         (Some(at), Some(shown)) => at.is_near(shown),
         _ => false,
     };
-    told.position = told.position.filter(|at| !shows(at));
+    incoming.position = incoming.position.filter(|at| !shows(at));
     let shows = |name: &str, value: &str| {
         photo
             .fields
             .iter()
-            .any(|one| one.0 == name && one.1 == value)
+            .any(|field| field.0 == name && field.1 == value)
     };
-    told.fields
+    incoming
+        .fields
         .retain(|name, value| !value.as_deref().is_some_and(|value| shows(name, value)));
-    told
+    incoming
 }
 
 #[cfg(test)]
@@ -449,7 +472,7 @@ mod tests {
     fn edits_are_split_into_groups_that_fit() {
         let edits = |sizes: &[usize]| {
             let edits = sizes.iter().map(|size| Bytes::from(vec![0; *size]));
-            together(edits.collect())
+            split_into_groups(edits.collect())
                 .iter()
                 .map(Vec::len)
                 .collect::<Vec<_>>()

@@ -1,4 +1,8 @@
-//! Keeps the ledger's records of this device's folders in place up to date, and repairs the list from them.
+//! Keeps the ledger's records of this device's folders in place up to date.
+//!
+//! The list of files in place is only on this device, but the ledger has one record for each folder. So if this PC is
+//! lost, a restored PC can still ask "Where is *Pictures* now?". In the other direction, [`repair_list`] rebuilds lost
+//! entries of this device's list from the ledger.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,9 +14,9 @@ use kinfolio_core::stores::in_place::{Folder, Status};
 use kinfolio_core::writing::submit::send;
 
 use crate::Ingest;
-use crate::filling_gaps::together;
+use crate::filling_gaps::split_into_groups;
 
-/// How old the time may become at which the ledger says that a folder was seen.
+/// A record is renewed when its time of the last sighting is this far off, even if nothing else has changed.
 const SEEN_AGE_MS: u64 = 30 * 86_400_000;
 
 /// Records the folders that have changed.
@@ -20,7 +24,8 @@ pub(crate) async fn update(ingest: &Ingest) -> Result<()> {
     write(ingest, false).await
 }
 
-/// The same after files have moved. A renamed directory changes a record, although the number of files stays.
+/// Like [`update`], for use after files have moved. A renamed directory changes a record although the number of files
+/// stays the same.
 pub(crate) async fn update_after_moves(ingest: &Ingest) -> Result<()> {
     write(ingest, true).await
 }
@@ -30,7 +35,7 @@ async fn write(ingest: &Ingest, have_files_moved: bool) -> Result<()> {
     let edits = ingest
         .read(move |view| edits(&here, view, have_files_moved))
         .await?;
-    for edits in together(edits) {
+    for edits in split_into_groups(edits) {
         send(ingest, edits).await?;
     }
     Ok(())
@@ -47,6 +52,8 @@ fn edits(ingest: &Ingest, view: &View, have_files_moved: bool) -> Result<Vec<Byt
     let is_unlisted = |record: &&FolderRecord| {
         record.state != FolderState::GivenUp && in_place.folder(record.id).is_none()
     };
+    // The ledger has a folder that the list lacks. The list is repaired first, or the folder would be recorded as given
+    // up below.
     if recorded.values().any(is_unlisted) {
         repair_list(ingest, view)?;
     }
@@ -57,26 +64,30 @@ fn edits(ingest: &Ingest, view: &View, have_files_moved: bool) -> Result<Vec<Byt
     let folders = in_place.folders();
     for status in &folders {
         let before = recorded.remove(&status.folder.id);
-        // Two PCs that take over one folder at the same time would replace each other's records for ever.
+        // A folder that another current device has recorded is left to that device. Two PCs that take over one folder
+        // at the same time would otherwise replace each other's records for ever.
         let is_of_other = log.folders().any(|(device, record)| {
             record.id == status.folder.id && device != ingest.device() && !is_former(ingest, device)
         });
-        let is_namesake = |one: &Status| one.folder.name == status.folder.name && one.files > 0;
+        // Two folders with one name can be told apart only by the directories inside them, so only their records list
+        // those.
+        let is_namesake =
+            |other: &Status| other.folder.name == status.folder.name && other.files > 0;
         let shares_name =
-            is_namesake(status) && folders.iter().filter(|one| is_namesake(one)).count() > 1;
+            is_namesake(status) && folders.iter().filter(|other| is_namesake(other)).count() > 1;
         let directories = || {
             let files = in_place.files_in(status.folder.id);
             let hashes =
                 BTreeSet::from_iter(files.iter().map(|file| directory_hash(file.inside())));
             BTreeSet::from_iter(hashes.into_iter().take(FolderRecord::DIRECTORIES_MAX))
         };
-        // Listing its directories takes a look at each file, so that is done only after a change.
-        let lacks_directories = before.is_some_and(|one| {
-            shares_name == one.directories.is_empty()
-                || shares_name && one.files != status.files as u64
-                || shares_name && have_files_moved && one.directories != directories()
+        // Listing the directories looks at each file, so they are compared only after files have moved.
+        let lacks_directories = before.is_some_and(|record| {
+            shares_name == record.directories.is_empty()
+                || shares_name && record.files != status.files as u64
+                || shares_name && have_files_moved && record.directories != directories()
         });
-        if (is_news(status, before) || lacks_directories) && !is_of_other {
+        if (needs_new_record(status, before) || lacks_directories) && !is_of_other {
             let mut record = Box::new(status.record());
             if shares_name {
                 record.directories = directories();
@@ -90,9 +101,10 @@ fn edits(ingest: &Ingest, view: &View, have_files_moved: bool) -> Result<Vec<Byt
             );
         }
     }
+    // The records that remain belong to folders that are no longer on the list.
     for before in recorded
         .into_values()
-        .filter(|one| one.state != FolderState::GivenUp)
+        .filter(|record| record.state != FolderState::GivenUp)
     {
         let record = Box::new(FolderRecord {
             state: FolderState::GivenUp,
@@ -110,11 +122,12 @@ fn edits(ingest: &Ingest, view: &View, have_files_moved: bool) -> Result<Vec<Byt
     Ok(edits)
 }
 
-/// Whether a folder differs from its record in something that other devices need.
+/// Whether a folder differs from its record `before` in something that other devices need.
 ///
-/// Each record has to reach the backup. If unplugging the photo disk wrote one, Kinfolio would ask for the backup disk
-/// each time. So being away, another letter and new files wait for the next record, which comes within a month.
-fn is_news(status: &Status, before: Option<&FolderRecord>) -> bool {
+/// Each record has to reach the backup. If unplugging the photo disk wrote a record, Kinfolio would ask for the backup
+/// disk each time. So an absent disk, another drive letter and new files wait for the next record, which comes within
+/// [`SEEN_AGE_MS`].
+fn needs_new_record(status: &Status, before: Option<&FolderRecord>) -> bool {
     let now = status.record();
     let Some(before) = before else {
         let awaits_new_photos = now.following.is_some() && now.state != FolderState::GivenUp;
@@ -123,13 +136,13 @@ fn is_news(status: &Status, before: Option<&FolderRecord>) -> bool {
     let needed = |record: &FolderRecord| {
         let state = Some(record.state)
             .filter(|state| !matches!(state, FolderState::Here | FolderState::Away));
-        let place = (
+        let location = (
             record.name.clone(),
             record.disk.clone(),
             record.on_disk.clone(),
         );
         (
-            place,
+            location,
             record.following.clone(),
             state,
             record.is_overdue,
@@ -139,7 +152,7 @@ fn is_news(status: &Status, before: Option<&FolderRecord>) -> bool {
     needed(&now) != needed(before) || now.seen_ms.abs_diff(before.seen_ms) >= SEEN_AGE_MS
 }
 
-/// Lists the files again that the ledger has in place on this device, if damage has taken them off the list. It blocks.
+/// Puts files back on this device's list if the ledger has them in place here but the list has lost them. It blocks.
 pub(crate) fn repair_list(ingest: &Ingest, view: &View) -> Result<()> {
     let stores = ingest.stores();
     let mut lacking = view.in_place(ingest.device())?;
@@ -152,7 +165,7 @@ pub(crate) fn repair_list(ingest: &Ingest, view: &View) -> Result<()> {
     for (device, record) in view.folders_in_place()?.folders() {
         let is_listed = listed
             .iter()
-            .any(|one| one.folder.id == record.id || one.record().path == record.path);
+            .any(|status| status.folder.id == record.id || status.record().path == record.path);
         if device == ingest.device() && !is_listed {
             records.push(record.clone());
         }

@@ -1,5 +1,9 @@
 //! Records the further folders in which the file of a photo was found.
 //!
+//! If `Best of 2019` has a copy of a photo from `Italy`, the copy is a duplicate and gets no record. But the page
+//! *Folders* should list the photo in both. So admission collects the folders of duplicates here, and writes them at
+//! its end.
+//!
 //! Further folders, and dates from the names of folders, are recorded only from feature level 3 on. For photos that
 //! were imported earlier and for further folders, *Tidy up* proposes those dates.
 
@@ -15,6 +19,7 @@ use kinfolio_core::writing::submit::PHOTOS_PER_PAYLOAD;
 pub(crate) struct Folders(BTreeMap<String, BTreeSet<FileHash>>);
 
 impl Folders {
+    /// Collects that a file of the photo `id` is in `folder`. A file that was imported singly has an empty folder.
     pub(crate) fn note(&mut self, id: FileHash, folder: String) {
         if !folder.is_empty() {
             self.0.entry(folder).or_default().insert(id);
@@ -25,7 +30,7 @@ impl Folders {
     pub(crate) fn edits(self, view: &View) -> Result<Vec<Bytes>> {
         let mut edits = Vec::new();
         for (folder, ids) in self.0 {
-            // Whoever imports `Wedding` after `Photos/Wedding` most likely means the same folder.
+            // A person who imports `Wedding` after `Photos/Wedding` most likely means the same folder.
             let is_same = |known: &String| {
                 known
                     .strip_suffix(&folder)

@@ -1,4 +1,7 @@
-//! Records the SHA-1 of originals, by which apps ask whether a photo is known. This reads every original once, so it
+//! A worker that records the SHA-1 of each original.
+//!
+//! Backup apps on phones ask by SHA-1 whether a photo is known, but the library names originals by SHA-256. Without the
+//! SHA-1, a phone would upload again all photos that were imported from a PC. Hashing reads every original once, so it
 //! runs only while the household allows phones. The devices share the work as they do in [`crate::reread`].
 
 use std::fs::File;
@@ -15,20 +18,22 @@ use ring::digest::{Context, SHA1_FOR_LEGACY_USE_ONLY, SHA256};
 use tokio::time::{Instant, sleep};
 
 use crate::Ingest;
-use crate::reread::{devices_ahead, mine};
+use crate::reread::{assigned_here, devices_ahead};
 
-/// Photos that are looked up and recorded together.
+/// The number of photos that are looked up and recorded together.
 const PAGE: usize = 256;
 
-/// After this time it looks again at photos whose originals were not here, or were left to another device.
+/// After this time the worker looks again at photos whose originals were not here, or were left to another device.
 const LONG_PAUSE: Duration = Duration::from_secs(900);
 
 #[derive(Default)]
 pub(crate) struct Hashing {
-    /// The height up to which the changed photos were looked at.
+    /// The height of the ledger up to which the changed photos were looked at.
     done: Option<u64>,
-    /// When the first photo was left out, and the height before it.
-    left_out: Option<(Instant, Option<u64>)>,
+    /// When the worker first had to skip a photo, and the value of `done` to go back to for that photo.
+    first_skipped: Option<(Instant, Option<u64>)>,
+    /// The result of [`devices_ahead`] in the last round. When it changes, skipped photos may have become this
+    /// device's.
     ahead: Vec<DeviceId>,
 }
 
@@ -45,7 +50,7 @@ impl Worker<Ingest> for Hashing {
         }
         let ahead = devices_ahead(ingest)?;
         if let Some((_, before)) = self
-            .left_out
+            .first_skipped
             .take_if(|(at, _)| ahead != self.ahead || at.elapsed() >= LONG_PAUSE)
         {
             self.done = before;
@@ -62,23 +67,24 @@ impl Worker<Ingest> for Hashing {
             }
             Ok((
                 missing.len(),
-                mine(view, missing, &ahead)?,
+                assigned_here(view, missing, &ahead)?,
                 height,
                 height == view.height(),
             ))
         });
-        let (mut missing, mine, height, is_last) = page.await?;
-        for ids in mine.chunks(PAGE) {
+        let (mut missing, assigned_here, height, is_last) = page.await?;
+        for ids in assigned_here.chunks(PAGE) {
             let mut notes = Vec::new();
             for &id in ids {
                 let here = ingest.clone();
-                let began = Instant::now();
+                let started_at = Instant::now();
                 let sha1 = ingest
                     .tasks()
                     .blocking(move || Ok(sha1(&here, id).ok().flatten()))
                     .await?;
                 notes.extend(sha1.map(|sha1| UploadNote::Sha1(id, sha1)));
-                sleep(began.elapsed()).await;
+                // Resting as long as the read took leaves the disk to other work.
+                sleep(started_at.elapsed()).await;
             }
             missing -= notes.len();
             if !notes.is_empty() {
@@ -86,10 +92,10 @@ impl Worker<Ingest> for Hashing {
             }
         }
         if missing > 0 {
-            self.left_out.get_or_insert((Instant::now(), done));
+            self.first_skipped.get_or_insert((Instant::now(), done));
         }
         self.done = height;
-        Ok(match (is_last, self.left_out) {
+        Ok(match (is_last, self.first_skipped) {
             (false, _) => Next::Now,
             (true, Some(_)) => Next::Within(LONG_PAUSE),
             (true, None) => Next::Change,
@@ -97,7 +103,8 @@ impl Worker<Ingest> for Hashing {
     }
 }
 
-/// `None` if this device's copy is damaged, or the library closes.
+/// Computes the SHA-1 of an original. Returns `None` if the bytes that were read do not have the original's SHA-256,
+/// because this device's copy is damaged or the library is closing. It blocks.
 fn sha1(ingest: &Ingest, id: FileHash) -> io::Result<Option<Sha1>> {
     let mut file = File::open(ingest.stores().originals.path(&id))?;
     let mut piece = vec![0; 256 << 10];

@@ -1,9 +1,11 @@
-//! Imports files and folders of this machine. Import jobs survive a restart of the process.
+//! Starts, lists, cancels and resumes imports of files and folders on this machine. `import/run.rs` does the work.
 //!
-//! A job is written to disk before it starts and deleted when it has ended. [`resume`] continues
-//! the jobs of a process that died. If a card or disk is removed, its job waits until it is back,
-//! or until the user gives it up. A file enters the ledger only after its bytes are durable, and
-//! never twice.
+//! An import that a person starts survives a restart of the process. Its plan is written to a journal before the first
+//! file is read, and deleted when the import has ended. [`resume`] continues the imports of a process that died. If a
+//! card or disk is removed, its import waits until the card is back or the user gives the import up.
+//!
+//! A file enters the ledger only after its bytes are durable, and never twice. So a resumed import can simply start
+//! again with the first file.
 
 mod archives;
 mod download;
@@ -38,10 +40,10 @@ pub use archives::UploadedArchives;
 pub use download::Download;
 pub use room::Needed;
 
-/// How long the files of an import are counted before it starts.
+/// The longest time that [`room()`] spends counting files.
 const COUNTING_TIME_MAX: Duration = Duration::from_secs(5);
 
-/// Largest number of tracks that a job describes.
+/// The most GPS tracks that a job has a note about.
 const TRACK_NOTES_MAX: usize = 20;
 
 /// Largest number of files with warnings that a job lists.
@@ -62,28 +64,29 @@ pub struct Request {
     pub unpack: bool,
     /// Whether files stay where they are, as this device's originals.
     pub in_place: bool,
-    /// Whether a change of an existing photo waits for a person if a link would show more.
+    /// Whether the gate holds a change of an existing photo for a person if a link would show more.
     pub holds: bool,
 }
 
 /// The status of an import. Once it is done, `added + duplicate + left_out + rejected = found`.
 #[derive(Clone, Debug)]
 pub struct Job {
-    /// Its id, which is part of every record that it adds.
+    /// The import's id, which is part of every record that it adds.
     pub id: ImportId,
     /// Its current state.
     pub state: JobState,
-    /// Files found so far. Once it is over: files processed.
+    /// The number of files found so far. Once the import is over, the number of files that have a result.
     pub found: u64,
-    /// Photos added.
+    /// The number of files that got a record.
     pub added: u64,
-    /// Once it is over: how many of those are new versions of photos that were there.
+    /// How many of `added` are new versions of existing photos. Set once the import is over.
     pub versions: u64,
-    /// Once it is over: how many of the others belong to another file, such as the video of a Live Photo.
+    /// How many of `added` are no versions but parts of a photo, such as the video of a Live Photo. Set once the import
+    /// is over.
     pub parts: u64,
-    /// How many of the rest are no photos or videos.
+    /// How many of `added` are neither versions nor parts, and are no photos or videos. Set once the import is over.
     pub other_files: u64,
-    /// Once all files are stored: for how many photos it has begun the previews, and how many lacked them.
+    /// The progress of drawing the postponed previews, which begins once all files are stored.
     pub previews: Option<Progress>,
     /// Files whose bytes already existed, in the trash or not.
     pub duplicate: u64,
@@ -97,19 +100,19 @@ pub struct Job {
     pub completed: u64,
     /// Duplicates with metadata that differs from the current values. The current values stay.
     pub differing_count: u64,
-    /// The first [`WARNED_MAX`] of those, as escaped paths with the differences. Empty in events.
+    /// The first [`WARNED_MAX`] files of `differing_count`, as escaped paths with the differences. Empty in events.
     pub differing: Vec<(String, Vec<Message>)>,
     /// Files that were found but not imported, because the import was cancelled.
     pub left: u64,
     /// Files that could not be imported.
     pub rejected: FileList,
-    /// How many of those are only in OneDrive or iCloud.
+    /// How many of the `rejected` files are only in OneDrive or iCloud.
     pub online_only: u64,
     /// Files that were left out on purpose.
     pub left_out: FileList,
     /// Files that were imported, although some of their data could not be read.
     pub warned_count: u64,
-    /// The first [`WARNED_MAX`] of those, as escaped paths with the warnings. Empty in events.
+    /// The first [`WARNED_MAX`] files of `warned_count`, as escaped paths with the warnings. Empty in events.
     pub warned: Vec<(String, Vec<Message>)>,
     /// Bytes processed.
     pub bytes: u64,
@@ -156,17 +159,18 @@ impl JobState {
 }
 
 impl Job {
-    /// Files processed.
+    /// The number of files that have a result.
     pub fn processed(&self) -> u64 {
         self.added + self.duplicate + self.left_out.count() + self.rejected.count()
     }
 
-    /// Whether it waits for a removed card, disk or folder.
+    /// Whether the import waits for a removed card, disk or folder, or for the backup of a restored device.
     pub fn is_waiting(&self) -> bool {
         !self.state.is_over() && !self.waiting_for.is_empty()
     }
 
-    /// Ends it as done, if each of the files that were found has a result.
+    /// Ends the import as done if each of the `found` files has a result, and otherwise as failed. People delete the
+    /// source of a finished import, so a file must never drop out unnoticed.
     fn finish(&mut self, found: u64) {
         self.state = JobState::Done;
         self.found = self.processed();
@@ -236,7 +240,7 @@ impl jobs::Job for Job {
     }
 }
 
-/// Starts an import and returns immediately. It reads any path, so it is only for the PC's own user.
+/// Starts an import and returns immediately. An import can read any path, so only the PC's own user may start one.
 ///
 /// # Errors
 /// No path is given, a tag is not valid, or the job cannot be written to disk.
@@ -266,22 +270,21 @@ pub async fn start(ingest: &Ingest, request: Request) -> Result<Job> {
                 in_place: request.in_place,
                 holds: request.holds,
                 id,
-                seen: SourceSnapshot::at(&request.paths),
+                snapshot: SourceSnapshot::at(&request.paths),
                 paths: request.paths,
                 tags,
                 albums,
                 origin: Origin::Person,
             };
-            // If a dead process left the same import behind, or the same import is waiting, this
-            // one replaces it. An import whose card is missing goes on waiting: now there may be
-            // another card in its place.
+            // This import replaces an equal one that a dead process has left behind, or that is waiting. But an import
+            // whose card is missing goes on waiting, because the card at its path may now be another one.
             let mut waiting = Vec::new();
-            for left in journal::read_all(&folder)? {
-                if left.is_like(&plan) && left.seen.gone(&left.paths).is_empty() {
-                    match here.state.imports.find(left.id) {
-                        Some(entry) if entry.now().is_waiting() => waiting.push(left.id),
+            for earlier in journal::read_all(&folder)? {
+                if earlier.is_like(&plan) && earlier.snapshot.gone(&earlier.paths).is_empty() {
+                    match here.state.imports.find(earlier.id) {
+                        Some(entry) if entry.now().is_waiting() => waiting.push(earlier.id),
                         Some(entry) if !entry.now().state.is_over() => {}
-                        _ => journal::remove(&folder, left.id),
+                        _ => journal::remove(&folder, earlier.id),
                     }
                 }
             }
@@ -313,10 +316,11 @@ pub async fn room(ingest: &Ingest, paths: Vec<PathBuf>) -> Result<(Needed, u64)>
 /// # Errors
 /// [`IngestError::ImportUnknown`].
 pub async fn ended(ingest: &Ingest, id: ImportId) -> Result<Job> {
-    found(ingest, id)?.ended().await
+    find(ingest, id)?.ended().await
 }
 
-/// Imports files that a worker has found, and returns when that has ended.
+/// Imports files that background work has found, and returns when the import has ended. Such an import has no journal
+/// and no receipt, and cannot be undone.
 pub(crate) async fn automatically(
     ingest: &Ingest,
     Request {
@@ -339,12 +343,12 @@ pub(crate) async fn automatically(
         uploaded_to: None,
         in_place,
         holds: true,
-        seen: SourceSnapshot::default(),
+        snapshot: SourceSnapshot::default(),
         origin: Origin::WatchedFolder,
     };
     let (publisher, job) = watch::channel(Job::new(&plan));
     let task = run::run(ingest.clone(), plan, publisher, Cancel::new(), false);
-    // If the task fails, the job is not done, which the caller sees.
+    // If the task fails, the job's state is not `Done`, which the caller sees.
     let _ = ingest.tasks().spawn(activity::track("import", task)).await;
     job.borrow().clone()
 }
@@ -365,7 +369,7 @@ pub async fn resume(ingest: &Ingest) -> Result<Vec<Job>> {
     Ok(fresh.map(|plan| begin(ingest, plan, true)).collect())
 }
 
-/// Imports that an earlier process left unfinished, and that this one does not run.
+/// The imports that an earlier process has left unfinished, and that this process does not run.
 ///
 /// # Errors
 /// The journals cannot be read.
@@ -377,9 +381,9 @@ pub async fn unfinished(ingest: &Ingest) -> Result<Vec<Job>> {
             .iter()
             .filter(|plan| here.state.imports.find(plan.id).is_none());
         let jobs = left.map(|plan| {
-            let gone = plan.seen.gone(&plan.paths).into_iter();
+            let gone = plan.snapshot.gone(&plan.paths).into_iter();
             Job {
-                waiting_for: gone.map(|one| one.top).collect(),
+                waiting_for: gone.map(|source| source.top).collect(),
                 ..Job::new(plan)
             }
         });
@@ -393,12 +397,12 @@ pub fn list(ingest: &Ingest) -> Vec<Job> {
     ingest.state.imports.list()
 }
 
-/// One import.
+/// The current status of an import.
 ///
 /// # Errors
 /// [`IngestError::ImportUnknown`].
 pub fn get(ingest: &Ingest, id: ImportId) -> Result<Job> {
-    Ok(found(ingest, id)?.now())
+    Ok(find(ingest, id)?.now())
 }
 
 /// Cancels an import and waits until it has stopped. Photos that were already added stay.
@@ -406,12 +410,12 @@ pub fn get(ingest: &Ingest, id: ImportId) -> Result<Job> {
 /// # Errors
 /// [`IngestError::ImportUnknown`].
 pub async fn cancel(ingest: &Ingest, id: ImportId) -> Result<Job> {
-    let entry = found(ingest, id)?;
+    let entry = find(ingest, id)?;
     entry.stop.cancel();
     entry.ended().await
 }
 
-/// Gives up every import that waits for a card, disk or folder, or for a process that runs it.
+/// Gives up every import that waits for a card, disk or folder, and every unfinished import that no process runs.
 /// Photos that were already added stay.
 ///
 /// # Errors
@@ -445,11 +449,12 @@ pub async fn give_up(ingest: &Ingest) -> Result<Vec<Job>> {
     Ok(given_up)
 }
 
-fn found(ingest: &Ingest, id: ImportId) -> Result<jobs::Entry<Job, Cancel>> {
+fn find(ingest: &Ingest, id: ImportId) -> Result<jobs::Entry<Job, Cancel>> {
     let found = ingest.state.imports.find(id);
     Ok(found.ok_or_else(|| IngestError::ImportUnknown { id: id.to_string() })?)
 }
 
+/// Lists an import and spawns its task. `resumed` says that an earlier process has started it.
 fn begin(ingest: &Ingest, plan: Plan, resumed: bool) -> Job {
     let job = Job::new(&plan);
     let (publisher, watcher) = watch::channel(job.clone());

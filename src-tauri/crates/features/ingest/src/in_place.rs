@@ -1,11 +1,18 @@
-//! Follows the folders and files that were left in place, and keeps the ledger true about them.
+//! A worker that follows the files that were left in place, and keeps the ledger true about them.
 //!
-//! `core/stores/in_place.rs` finds out where they are. This module acts on that. A file that has changed is imported,
-//! usually as a new version of its photo. What it means that files are gone is decided in [`absences`]. A disk that is
-//! not connected changes nothing.
+//! People go on editing, moving and deleting these files. `core/stores/in_place.rs` finds out where the files are, and
+//! each round of [`FollowingFiles`] acts on the result:
 //!
-//! A file in place is no copy, so a phone that has the same photo sends it until the household has one. Devices with a
-//! release before 0.3 call such a photo lost until then.
+//! 1. It waits until a change has settled, because programs save in several steps.
+//! 2. It records the new folders and names of moved files ([`moves`]).
+//! 3. It imports changed files, usually as new versions of their photos ([`successors`]).
+//! 4. It decides whether the files that are still absent were deleted, or have moved with their folder ([`absences`]).
+//! 5. It tells the ledger about deleted files, and gets their originals back from a copy ([`deleted`]).
+//!
+//! A disk that is not connected changes nothing.
+//!
+//! A file in place does not count as a copy, so a phone that has the same photo sends it until the household has a
+//! copy. Devices with a release before 0.3 call such a photo lost until then.
 
 mod absences;
 mod deleted;
@@ -30,12 +37,13 @@ use tokio::time::Instant;
 use crate::import::{self, Request};
 use crate::{Ingest, deleted_files, folder_records};
 
-/// Files that are recorded together.
+/// The most files in one edit.
 const STEP: usize = 1024;
 
-/// The pause after a round is this many times as long as looking at the files took, within these limits.
+/// The pause after a round is this many times as long as a quiet round took, from [`REST_MIN`] to [`REST_MAX`].
 const REST_PER_ROUND: u32 = 1200;
-const REST: (Duration, Duration) = (Duration::from_secs(10), Duration::from_secs(3600));
+const REST_MIN: Duration = Duration::from_secs(10);
+const REST_MAX: Duration = Duration::from_secs(3600);
 
 /// How long a round hashes files whose times have changed, before it attends to the rest.
 const HASHING_TIME: Duration = Duration::from_secs(10);
@@ -43,36 +51,37 @@ const HASHING_TIME: Duration = Duration::from_secs(10);
 /// How long a file must stay changed or missing before that counts. Programs save in several steps.
 const SETTLE_TIME: Duration = Duration::from_secs(3);
 
-/// The same for a file whose end is missing.
+/// How long a changed file whose end is missing may still be written, before the change counts.
 const WRITING_TIME_MAX: Duration = Duration::from_secs(60);
 
-/// A file whose end has been missing for this long is damaged.
+/// A file whose end has been missing for this long is passed to the import, which reports it as damaged.
 const ABANDONED_TIME: Duration = Duration::from_mins(15);
 
-/// If this many files go from a folder, it must stay as it is for this long before they count as deleted. A file
-/// manager may be moving the whole folder, and be busy with a large video.
-const MANY: (usize, Duration) = (5, Duration::from_secs(15));
+/// If this many files disappear from a folder, they count as deleted only after [`MANY_FILES_SETTLE_TIME`] without a
+/// further disappearance. A file manager may be moving the whole folder, and be busy with a large video.
+const MANY_FILES: usize = 5;
+const MANY_FILES_SETTLE_TIME: Duration = Duration::from_secs(15);
 
 #[derive(Default)]
 pub(crate) struct FollowingFiles {
-    /// What the last round has found at the paths of absent files, and since when.
+    /// For each absent file: what the last round has found at its path, and since when that has been there.
     absent: HashMap<(FileHash, PathBuf), (Instead, Instant)>,
-    /// The absent originals for which no moved and changed file was found.
+    /// The absent originals that were already searched for as moved and changed files. Each is searched for once.
     untraced: BTreeSet<FileHash>,
-    /// How long the last round without any change took.
+    /// How long the last round without any change took. The pause between rounds depends on it.
     quiet_round: Duration,
 }
 
 /// The absent files of one round.
-struct Settled {
-    /// Those that have stayed the same for long enough.
+struct SettledAbsences {
+    /// The absences that have stayed the same for long enough to act on them.
     absences: Vec<Absence>,
-    /// The folders from which files are still going.
+    /// The folders from which files are still disappearing.
     changing: BTreeSet<FolderId>,
-    /// Whether nothing else is absent, and no folder is changing.
-    is_all: bool,
-    /// Whether they are other files than in the round before.
-    has_news: bool,
+    /// Whether all absences have settled, and no folder is changing.
+    is_all_settled: bool,
+    /// Whether the absences differ from those of the round before.
+    has_changed: bool,
 }
 
 impl Worker<Ingest> for FollowingFiles {
@@ -94,18 +103,18 @@ impl Worker<Ingest> for FollowingFiles {
         if ingest.stores().in_place.is_empty() {
             return Ok(Next::Change);
         }
-        let began = Instant::now();
+        let started_at = Instant::now();
         let here = ingest.clone();
-        let (absences, is_hashing) = ingest.tasks().blocking(move || look(&here)).await?;
+        let (absences, is_hashing) = ingest.tasks().blocking(move || survey_files(&here)).await?;
         record_present(ingest).await?;
         let settled = self.settle(ingest, absences).await?;
         let mut paths = moves::record(ingest).await?;
         paths.extend(self.changed_files(ingest, &settled.absences).await?);
-        // Hashing changed files takes far longer than the usual round.
-        if !settled.has_news && !is_hashing && paths.is_empty() {
-            self.quiet_round = began.elapsed();
+        // Only a quiet round is measured, because hashing changed files takes far longer than the usual round.
+        if !settled.has_changed && !is_hashing && paths.is_empty() {
+            self.quiet_round = started_at.elapsed();
         }
-        // The first change of a restored device is for a person to make.
+        // Background work must not make the first change of a restored device. A person has to decide that.
         if !paths.is_empty() && ingest.may_record() {
             let request = Request {
                 paths: paths.into_iter().collect(),
@@ -116,21 +125,21 @@ impl Worker<Ingest> for FollowingFiles {
             import::automatically(ingest, request).await;
         }
         let here = ingest.clone();
-        let Settled {
+        let SettledAbsences {
             absences,
             changing,
-            is_all,
+            is_all_settled,
             ..
         } = settled;
         let decide = move |view: &View| {
-            let awaited = absences::settle(&here, view, absences, &changing)?;
+            let awaited = absences::decide_and_mark(&here, view, absences, &changing)?;
             deleted_files::forget_returned(&here)?;
             Ok(awaited)
         };
         let awaited = ingest.read(decide).await?;
         deleted::follow_up(ingest, awaited).await?;
-        Ok(if is_all && !is_hashing {
-            Next::Within((self.quiet_round * REST_PER_ROUND).clamp(REST.0, REST.1))
+        Ok(if is_all_settled && !is_hashing {
+            Next::Within((self.quiet_round * REST_PER_ROUND).clamp(REST_MIN, REST_MAX))
         } else {
             Next::After(SETTLE_TIME)
         })
@@ -138,20 +147,20 @@ impl Worker<Ingest> for FollowingFiles {
 }
 
 impl FollowingFiles {
-    /// Notes what was found instead of files. Returns what has stayed the same for long enough.
-    async fn settle(&mut self, ingest: &Ingest, absences: Vec<Absence>) -> Result<Settled> {
+    /// Updates how long each absence has lasted, and returns those that have stayed the same for long enough.
+    async fn settle(&mut self, ingest: &Ingest, absences: Vec<Absence>) -> Result<SettledAbsences> {
         let before = std::mem::take(&mut self.absent);
         let mut aged = Vec::new();
-        let mut going = BTreeMap::<FolderId, Vec<Duration>>::new();
-        let mut has_news = before.len() != absences.len();
+        let mut disappearances = BTreeMap::<FolderId, Vec<Duration>>::new();
+        let mut has_changed = before.len() != absences.len();
         for absence in absences {
             let key = (absence.file.id, absence.file.path.clone());
             let known = before.get(&key).filter(|(was, _)| *was == absence.instead);
-            has_news |= known.is_none();
+            has_changed |= known.is_none();
             let since = known.map_or_else(Instant::now, |(_, since)| *since);
             self.absent.insert(key, (absence.instead, since));
             if absence.instead == Instead::Nothing && absence.file.mark() == Mark::Listed {
-                going
+                disappearances
                     .entry(absence.file.folder())
                     .or_default()
                     .push(since.elapsed());
@@ -160,11 +169,12 @@ impl FollowingFiles {
         }
         let ids = HashSet::<_>::from_iter(self.absent.keys().map(|(id, _)| id));
         self.untraced.retain(|id| ids.contains(id));
-        going.retain(|_, ages| {
-            let time = if ages.len() < MANY.0 {
+        // A folder is changing while its latest disappearance is recent.
+        disappearances.retain(|_, ages| {
+            let time = if ages.len() < MANY_FILES {
                 SETTLE_TIME
             } else {
-                MANY.1
+                MANY_FILES_SETTLE_TIME
             };
             ages.iter().any(|age| *age < time)
         });
@@ -183,11 +193,11 @@ impl FollowingFiles {
                 }
                 _ => true,
             });
-            Ok(Settled {
-                is_all: aged.len() == all && going.is_empty(),
+            Ok(SettledAbsences {
+                is_all_settled: aged.len() == all && disappearances.is_empty(),
                 absences: aged.into_iter().map(|(absence, _)| absence).collect(),
-                changing: going.into_keys().collect(),
-                has_news,
+                changing: disappearances.into_keys().collect(),
+                has_changed,
             })
         };
         ingest.tasks().blocking(settled).await
@@ -207,6 +217,7 @@ impl FollowingFiles {
             .iter()
             .filter(|(_, (_, since))| since.elapsed() >= ABANDONED_TIME);
         let abandoned = HashSet::<_>::from_iter(old.map(|((_, path), _)| path.clone()));
+        // Encrypted files are listed as damaged first, so that the later steps see them as such.
         let find = ingest.read(move |view| {
             successors::note_encrypted(&here, &absences);
             let mut paths = successors::with_changed_sidecars(&here, view)?;
@@ -229,8 +240,9 @@ impl FollowingFiles {
     }
 }
 
-/// Looks at all files, and for those that are gone. Returns the absent ones, and whether some are still to be hashed.
-fn look(ingest: &Ingest) -> Result<(Vec<Absence>, bool)> {
+/// Looks at all files in place, and searches for those that are gone. Returns the absences, and whether work is left
+/// for the next round: files to hash, or a search that could not run. It blocks.
+fn survey_files(ingest: &Ingest) -> Result<(Vec<Absence>, bool)> {
     let in_place = &ingest.stores().in_place;
     in_place.locate_all()?;
     in_place.list_older_copies()?;
@@ -242,17 +254,18 @@ fn look(ingest: &Ingest) -> Result<(Vec<Absence>, bool)> {
     Ok((in_place.absences(&survey)?, is_hashing))
 }
 
-/// Brings the watched folders and the ledger up to date after a person's answer. A short command has no workers that
-/// would do that.
+/// Brings the watched folders and the ledger up to date after a person has answered "Where is this folder now?". A
+/// short command has no workers that would do that.
 ///
 /// # Errors
-/// One of them cannot be written.
+/// The list of watched folders or the ledger cannot be written.
 pub async fn record_answer(ingest: &Ingest) -> Result<()> {
     folders::publish(ingest).await?;
     record_present(ingest).await?;
     deleted::follow_up(ingest, HashSet::new()).await
 }
 
+/// Tells the ledger about files that are in place here but not recorded so, such as a deleted file that is back.
 async fn record_present(ingest: &Ingest) -> Result<()> {
     let here = ingest.clone();
     let present = ingest.read(move |view| unrecorded(&here, view)).await?;
@@ -262,14 +275,14 @@ async fn record_present(ingest: &Ingest) -> Result<()> {
     Ok(())
 }
 
-/// The originals of which the ledger lacks that they are in place. It blocks.
+/// The originals that are in place on this device, although the ledger does not say so. It blocks.
 fn unrecorded(ingest: &Ingest, view: &View) -> Result<Vec<FileHash>> {
     let stores = ingest.stores();
     let recorded = HashSet::<_>::from_iter(view.in_place(ingest.device())?);
     let mut present = Vec::new();
     for id in stores.in_place.ids() {
         if stores.originals.holds(&id) {
-            // The check records that this device has a copy.
+            // The library has its own copy. If the ledger lacks that, the check of suspect copies records it.
             if view.contains_unpurged(&id)? && view.holders(&id, &[ingest.device()])?.is_empty() {
                 ingest.copies().suspects.here(id);
             }

@@ -1,6 +1,17 @@
 //! All ways in which files come into a library: imports, watched folders and uploads.
 //!
-//! An original is durable before its record is submitted to the ledger.
+//! Every file takes the same route. The crate `ingest-pipeline` stores and reads it, and `admission.rs` decides what
+//! the ledger records about it. The original is durable before its record is submitted, so the library never shows a
+//! photo whose bytes a crash has lost.
+//!
+//! The modules fall into these groups:
+//!
+//! - The ways in: `import`, `watched` and `upload`. `origin` says what the files of each caller may do.
+//! - Records and details: `admission`, `record`, `filling_gaps`, `shared_labels` and `same_picture`.
+//! - Files that change after their import: `versions`, `sources`, `sidecars` and `damaged_files`.
+//! - Files that stay in people's own folders: `in_place`, `temporary_copies` and `deleted_files`.
+//! - Workers that complete existing records: `drawing`, `contents`, `hashing`, `reread` and `name_dates`.
+//! - `check` answers whether a folder can be deleted. It imports nothing.
 
 mod admission;
 mod arrangements;
@@ -48,7 +59,7 @@ pub use origin::{Guest, Origin};
 pub use same_picture::copies_of;
 pub use takeout_parts::with_takeout_jsons;
 
-/// The ways into an open library; clones share them.
+/// The handle of this feature for one open library. Clones share their state, and dereference to the [`Core`].
 #[derive(Clone, derive_more::Deref)]
 pub struct Ingest {
     #[deref]
@@ -57,11 +68,12 @@ pub struct Ingest {
     listener: Listener<import::Job>,
 }
 
+/// What the modules of this crate keep in memory while the library is open.
 #[derive(Default)]
 struct State {
     imports: import::Imports,
     checks: check::Checks,
-    looked_at: drawing::LookedAt,
+    viewed: drawing::ViewedPhotos,
     uploads: upload::resumable::Active,
     reservations: upload::space::Reservations,
     watched: watched::State,
@@ -72,13 +84,17 @@ struct State {
 }
 
 impl Ingest {
-    /// Starts its background work, all of it only in a process that `is_node`. `listener` hears how imports go on.
+    /// Creates the handle and starts the workers. `listener` receives the progress of imports.
+    ///
+    /// `is_node` is false for a short command, which starts only the two workers that improve the records of earlier
+    /// releases.
     pub fn start(core: Core, is_node: bool, listener: Listener<import::Job>) -> Self {
         let ingest = Self {
             core,
             state: Arc::default(),
             listener,
         };
+        // This must happen before a worker looks for moved folders. See `follow_listed`.
         if let Err(error) = watched::follow_listed(&ingest) {
             tracing::error!(%error, "cannot read which folders in place are followed");
         }
@@ -97,7 +113,7 @@ impl Ingest {
         ingest
     }
 
-    /// Whether an import is running, and does not wait for its source.
+    /// Whether an import is at work. An import that waits for its card or disk does not count.
     pub fn is_importing(&self) -> bool {
         self.state
             .imports
@@ -114,7 +130,8 @@ impl Ingest {
         }
     }
 
-    fn tell(&self, job: import::Job) {
+    /// Passes the progress of an import to the listener.
+    fn notify_listener(&self, job: import::Job) {
         (self.listener)(job);
     }
 }

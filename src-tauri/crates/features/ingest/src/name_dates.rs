@@ -1,8 +1,10 @@
-//! Dates the photos from WhatsApp that versions before 0.5 have left under *No date*.
+//! A worker that dates the photos from WhatsApp that releases before 0.5 have left under *No date*.
 //!
-//! `IMG-20200220-WA0001.jpg` has its day in its name. If the file's time was from that day too, those versions recorded
-//! it as the source, which counts as no date. The records have all that is needed, so no original is read. This looks
-//! at the undated photos once after each start, because a PC with an earlier version may have added more.
+//! `IMG-20200220-WA0001.jpg` has its day in its name. If the file's modification time was on that day too, those
+//! releases recorded the modification time as the source of the date, and such a photo counts as undated.
+//!
+//! The records have all that is needed, so no original is read. The worker looks at the undated photos once after each
+//! start, because a PC with an earlier release may have added more.
 
 use std::time::Duration;
 
@@ -16,7 +18,7 @@ use kinfolio_stores::dated_by_name;
 
 use crate::Ingest;
 
-/// Records that are read at once, and edits that are sent together.
+/// The number of records that are read at once, and of edits that are sent together.
 const STEP: usize = 256;
 
 pub(crate) struct DatingByNames;
@@ -33,6 +35,7 @@ impl Worker<Ingest> for DatingByNames {
         if !is_ready || feature_level::level(ingest)? < FeatureLevel::READ_AGAIN {
             return Ok(Next::Retry);
         }
+        // All edits share one context, so that one undo takes back all dates.
         let context = undoable_context();
         for edits in ingest.read(edits).await?.chunks(STEP) {
             send(
@@ -45,6 +48,7 @@ impl Worker<Ingest> for DatingByNames {
     }
 }
 
+/// One edit for each undated photo whose name has a date.
 fn edits(view: &View) -> Result<Vec<LibraryEdit>> {
     let undated = view.undated(0, usize::MAX, false)?;
     let mut edits = Vec::new();
@@ -53,7 +57,8 @@ fn edits(view: &View) -> Result<Vec<LibraryEdit>> {
             let Some(metadata) = dated_by_name(&photo.name, &photo.metadata) else {
                 continue;
             };
-            // A lower revision is read again first. A higher one was dated before, and a person has undone that.
+            // `reread.rs` reads a photo with a lower revision again first. A photo with a higher revision was dated
+            // here before, and a person has undone that.
             if view.snapshot().reading_revision(&photo.id)? == Some(READING_REVISION) {
                 edits.push(LibraryEdit::Reread {
                     revision: NAME_DATE_REVISION,

@@ -1,4 +1,8 @@
-//! Turns what was read from a new file into its record in the ledger.
+//! Builds the record that adds a new file to the ledger ([`PhotoAdded`]) from what the pipeline has read.
+//!
+//! Admission calls this module. A file can contain anything, so invalid labels and positions are left out here. What
+//! the household's feature level does not support is left out too, so that devices with an older release agree about
+//! the photo.
 
 use std::collections::BTreeMap;
 
@@ -35,16 +39,18 @@ pub(crate) struct ImportSource<'a> {
     pub(crate) level: FeatureLevel,
 }
 
-/// Announces this device's feature level if the record of a file depends on it. A new library has not done so yet.
+/// Announces this device's feature level if the record of `file` depends on it, which a new library has not done yet.
+/// `is_first` says whether this is the first new file of its import.
 pub(crate) async fn announce_level(core: &Core, file: &Prepared, is_first: bool) -> Result<()> {
-    // Without a quorum this waits. A date is worth that, but everything else is read again later.
+    // Announcing waits if there is no quorum. A date from a folder's name is worth that wait, because all else that
+    // depends on the level is read again later.
     let needed = match folder_date(&file.metadata, &file.folder) {
         Some(_) => FeatureLevel::FOLDERS,
         None if is_first && core.node().status().quorum => FeatureLevel::NEWEST,
         None => return Ok(()),
     };
     if feature_level::level(core)? < needed {
-        // With older devices, the file is recorded as they would record it.
+        // This fails if the household has older devices. The file is then recorded as they would record it.
         let _ = feature_level::need(core, needed).await;
     }
     Ok(())
@@ -56,18 +62,18 @@ pub(crate) fn added(
     size: u64,
     metadata: Metadata,
     described: Described,
-    origin: ImportSource<'_>,
+    import_source: ImportSource<'_>,
 ) -> PhotoAdded {
-    let taken = taken(&metadata, &origin);
-    let has_versions = origin.level >= FeatureLevel::VERSIONS;
+    let taken = taken(&metadata, &import_source);
+    let has_versions = import_source.level >= FeatureLevel::VERSIONS;
     let contents = metadata.contents.clone().filter(|_| has_versions);
     PhotoAdded {
         id,
-        import: origin.import,
-        uploader: origin.uploader,
-        sender: origin.sender,
-        name: origin.name,
-        folder: origin.folder,
+        import: import_source.import,
+        uploader: import_source.uploader,
+        sender: import_source.sender,
+        name: import_source.name,
+        folder: import_source.folder,
         size,
         metadata: Metadata {
             taken,
@@ -81,32 +87,33 @@ pub(crate) fn added(
             position: metadata
                 .position
                 .and_then(|place| Position::new(place.lat, place.lon)),
-            revision: if origin.level >= FeatureLevel::READ_AGAIN {
+            // Revision 0 makes `reread.rs` read the file again once all devices support that.
+            revision: if import_source.level >= FeatureLevel::READ_AGAIN {
                 metadata.revision
             } else {
                 0
             },
             ..metadata
         },
-        tags: united(LabelKind::Tags, origin.tags, &described.tags),
-        albums: united(LabelKind::Albums, origin.albums, &described.albums),
-        people: united(LabelKind::People, &[], &described.people),
+        tags: merge_labels(LabelKind::Tags, import_source.tags, &described.tags),
+        albums: merge_labels(LabelKind::Albums, import_source.albums, &described.albums),
+        people: merge_labels(LabelKind::People, &[], &described.people),
         caption: described.caption.unwrap_or_default(),
         rating: described.rating.unwrap_or(0),
         favorite: described.favorite,
         hidden: described.hidden,
         archived: described.archived,
-        fields: own_fields(origin.fields, &described.fields),
+        fields: own_fields(import_source.fields, &described.fields),
         sidecar: described.sidecar.map(Vec::from).unwrap_or_default(),
         change: None,
     }
 }
 
-/// The capture time. The name of the folder counts for more than the time of the file.
-fn taken(metadata: &Metadata, origin: &ImportSource<'_>) -> Taken {
+/// The capture time to record. A date in the folder's name is preferred to the file's modification time.
+fn taken(metadata: &Metadata, import_source: &ImportSource<'_>) -> Taken {
     let Taken { at, source } = metadata.taken;
-    if origin.level >= FeatureLevel::FOLDERS
-        && let Some(named) = folder_date(metadata, &origin.folder)
+    if import_source.level >= FeatureLevel::FOLDERS
+        && let Some(named) = folder_date(metadata, &import_source.folder)
     {
         // A file time that agrees with the month is more exact.
         let agrees = named.precision == kinfolio_catalog::Precision::Month
@@ -122,15 +129,15 @@ fn taken(metadata: &Metadata, origin: &ImportSource<'_>) -> Taken {
     }
 }
 
-/// The date in the name of its folder, for a photo or video that has only a file time.
+/// The date in the name of `folder`, for a photo or video that has no date but its modification time.
 fn folder_date(metadata: &Metadata, folder: &str) -> Option<WallTime> {
     let is_undated = metadata.taken.source == TakenSource::FileTime && metadata.kind != Kind::File;
     is_undated.then(|| folder_name::date(folder, kinfolio_environment::now_ms()))?
 }
 
-/// The labels that the user chose and those from the file, without duplicates. Invalid labels are
-/// left out.
-pub(crate) fn united(list: LabelKind, asked: &[String], brought: &[String]) -> Vec<String> {
+/// The labels that the user has `asked` for, followed by those that the file has `brought`, without duplicates. Invalid
+/// labels from the file are left out.
+pub(crate) fn merge_labels(list: LabelKind, asked: &[String], brought: &[String]) -> Vec<String> {
     let mut labels = asked.to_vec();
     let brought = brought.iter().filter_map(|text| list.label(text).ok());
     for label in brought {
@@ -169,7 +176,7 @@ pub(crate) fn undefined<'f>(
     defined: &BTreeMap<String, FieldType>,
     brought: impl IntoIterator<Item = &'f String>,
 ) -> Vec<String> {
-    let is_known = |name: &String| defined.keys().any(|one| folded(one) == folded(name));
+    let is_known = |name: &String| defined.keys().any(|field| folded(field) == folded(name));
     let unknown = brought.into_iter().filter(|name| !is_known(name));
     unknown.cloned().collect()
 }

@@ -1,9 +1,9 @@
-//! Reads the files of photos again that an earlier version added, because this version reads dates, places and sizes
-//! better.
+//! A worker that reads originals again if an earlier release has added them, because this release reads dates, places
+//! and sizes better.
 //!
-//! One device does this for the household: the first by its id of those that are within reach and hold the original.
-//! If it is off, the next one does it. All results are collected in a journal first and then written together, so that
-//! the user can undo them as one action.
+//! Only one device reads each photo: the device with the lowest id among those that are within reach and hold the
+//! original. If that device is off, the next one takes over. All results are collected in a journal first and then
+//! written together, so that the user can undo them as one action.
 //!
 //! Values from people, sidecars and exports stay, and the history of each photo shows what has changed. Reading again
 //! has these limits:
@@ -35,22 +35,22 @@ use tokio::time::{Instant, sleep};
 use crate::Ingest;
 use journal::Journal;
 
-/// Photos that are looked up at once.
+/// The number of photos that are looked up in one round.
 const PAGE: usize = 256;
 
-/// Edits that are sent together.
+/// The number of edits that are sent together.
 const EDITS_PER_BATCH: usize = 256;
 
-/// Pause while other devices are expected to read the rest.
+/// The pause after a whole pass, in which other devices are expected to read the remaining photos.
 const LONG_PAUSE: Duration = Duration::from_secs(300);
 
-/// Reads one photo after the other, and rests as long as that took.
+/// The worker. It reads one photo at a time, and after each rests as long as the read took.
 #[derive(Default)]
 pub(crate) struct Rereading {
     journal: Option<Journal>,
     /// Photos whose originals cannot be read here.
     unreadable: HashSet<FileHash>,
-    /// The last photo that was looked up.
+    /// The last photo that was looked up. The next round continues after it.
     after: Option<FileHash>,
 }
 
@@ -75,10 +75,10 @@ impl Worker<Ingest> for Rereading {
         let page = ingest.read(move |view| {
             let ids = view.snapshot().outdated(after, PAGE)?;
             let last = ids.last().copied();
-            Ok((last, mine(view, ids, &ahead)?))
+            Ok((last, assigned_here(view, ids, &ahead)?))
         });
-        let (last, mine) = page.await?;
-        for id in mine {
+        let (last, assigned_here) = page.await?;
+        for id in assigned_here {
             if journal.contains(&id)
                 || self.unreadable.contains(&id)
                 || !ingest.stores().originals.can_read(&id)
@@ -114,7 +114,8 @@ async fn is_ready(ingest: &Ingest) -> Result<bool> {
     look.await
 }
 
-/// The devices within reach that read a photo before this one does, if they hold its original.
+/// The reachable devices with a lower id than this one. Each of them reads the originals that it holds, so this device
+/// need not.
 pub(crate) fn devices_ahead(ingest: &Ingest) -> Result<Vec<DeviceId>> {
     let here = ingest.device();
     let levels = ingest.projection().catalog.snapshot()?.levels()?;
@@ -126,9 +127,9 @@ pub(crate) fn devices_ahead(ingest: &Ingest) -> Result<Vec<DeviceId>> {
     Ok(ahead.map(|member| member.id).collect())
 }
 
-/// Those of the photos that this device has to read. Photos with pending edits are left for later: one of these may
-/// contain the result.
-pub(crate) fn mine(
+/// Those of the photos that this device has to read, because none of the devices `ahead` holds their originals. Photos
+/// with pending edits are left for later, because such an edit may already contain the result.
+pub(crate) fn assigned_here(
     view: &View,
     mut ids: Vec<FileHash>,
     ahead: &[DeviceId],
@@ -137,19 +138,20 @@ pub(crate) fn mine(
     if ahead.is_empty() {
         return Ok(ids);
     }
-    let mut mine = Vec::new();
+    let mut assigned_here = Vec::new();
     for id in ids {
         if view.snapshot().holders(&id, ahead)?.is_empty() {
-            mine.push(id);
+            assigned_here.push(id);
         }
     }
-    Ok(mine)
+    Ok(assigned_here)
 }
 
-/// Reads the original of a photo. `None` if that is impossible here.
+/// Reads the original of a photo again, and returns the edit with the result. `None` if the original is missing or
+/// damaged here.
 async fn read(ingest: &Ingest, id: FileHash) -> Result<Option<LibraryEdit>> {
     let here = ingest.clone();
-    let began = Instant::now();
+    let started_at = Instant::now();
     let read = ingest.tasks().blocking(move || {
         let view = here.projection().view();
         let (Some(photo), Some(added)) = (view.photo(&id)?, view.added(&id)?) else {
@@ -184,11 +186,12 @@ async fn read(ingest: &Ingest, id: FileHash) -> Result<Option<LibraryEdit>> {
         }
     });
     let read = read.await?;
-    sleep(began.elapsed()).await;
+    sleep(started_at.elapsed()).await;
     Ok(read)
 }
 
-/// The time zone for dates in UTC. Which device imported them is not decisive any more.
+/// The time zone in which dates in UTC are read: the household's, or else this device's. The zone of the device that
+/// imported the photo is not used.
 pub(crate) fn zone(ingest: &Ingest) -> TimeZone {
     settings::household_zone(ingest).unwrap_or_else(TimeZone::system)
 }
@@ -196,7 +199,7 @@ pub(crate) fn zone(ingest: &Ingest) -> TimeZone {
 /// Writes all results of the journal into the ledger, and then deletes it.
 async fn write(ingest: &Ingest, journal: &mut Journal) -> Result<()> {
     let (edits, action) = journal.read()?;
-    // An earlier attempt may have written some of them.
+    // Results that are in the ledger already are dropped, because an earlier attempt may have written some.
     let edits = ingest.read(move |view| {
         let mut left = Vec::with_capacity(edits.len());
         for edit in edits {
@@ -221,6 +224,8 @@ async fn write(ingest: &Ingest, journal: &mut Journal) -> Result<()> {
             _ => better.push(edit.encode_on(context)),
         }
     }
+    // Photos without a better result only get the new revision, so that they are not read again. That is not part of
+    // the action that the user can undo.
     let same = same.chunks(PHOTOS_PER_PAYLOAD).map(|photos| {
         let edit = LibraryEdit::Reread {
             revision: READING_REVISION,

@@ -1,4 +1,8 @@
-//! Hiding, the trash and purging belong to a picture, not to one of its files.
+//! Applies hiding, the trash and purging to a picture, and not only to one of its files.
+//!
+//! Two files with different tags have different hashes, but can have the same picture. If a parent purges a photo and a
+//! phone sends it again with a star in the file, the photo must not return. Admission asks [`removal_of`] about such
+//! new files, and the library asks [`copies_of`] when a person shows a hidden photo again.
 
 use std::collections::{BTreeSet, HashSet};
 
@@ -8,7 +12,7 @@ use kinfolio_core::error::Result;
 use crate::delivered::is_import_undone;
 use crate::versions;
 
-/// The files of the other photos that have the picture of one of these, also in the trash. The catalogue hides a
+/// The files of all other photos that have the same picture as one of `files`, also in the trash. The catalogue hides a
 /// picture while any of its files is hidden, so showing it again has to change them all.
 ///
 /// # Errors
@@ -33,15 +37,17 @@ pub fn copies_of(view: &View, files: &[FileHash]) -> Result<Vec<FileHash>> {
         .collect())
 }
 
-/// The edits that take a new file to where people have put its picture: to the trash, or out of the library. For
-/// example, a phone sends a purged photo again after its gallery has written a star into the file.
+/// The edits that trash or purge the new file `id`, if people have done that to all photos with its picture. The file
+/// is purged only if all of those are purged.
 ///
-/// The file is recorded even then, so that the phone is told that it need not send it again.
+/// The file gets a record even then, so that its phone is told that it need not send the file again.
 pub(crate) fn removal_of(view: &View, id: FileHash, file: &Metadata) -> Result<Vec<LibraryEdit>> {
     let mut copies = view.photos(&versions::with_picture_of(view, id, file)?)?;
     copies.retain(|photo| versions::is_copy(photo, file));
+    // A file that has more than every removed copy, such as the video of a motion photo, is kept.
     let mut is_removed = copies.iter().any(|photo| has_all_of(photo, file));
     for photo in copies.iter().filter(|photo| !photo.purged) {
+        // Undoing an import also trashes photos, but that does not mean that people reject the picture.
         is_removed &= photo.trashed && !is_import_undone(view, &photo.current())?;
     }
     if !is_removed {
@@ -59,8 +65,8 @@ pub(crate) fn removal_of(view: &View, id: FileHash, file: &Metadata) -> Result<V
     Ok(edits)
 }
 
-/// Whether a photo has all parts of a file with its picture. People purge a motion photo that was cut off, and then
-/// send the whole one.
+/// Whether `photo` has every part that a `file` with its picture has. People may purge a motion photo that was cut off,
+/// and then send the whole one. This is also true if the pictures differ or are unknown.
 pub(crate) fn has_all_of(photo: &PhotoFile, file: &Metadata) -> bool {
     let pictures = photo.metadata.picture().zip(file.picture());
     pictures.is_none_or(|(own, other)| own.hash != other.hash || own.has_all_of(other))

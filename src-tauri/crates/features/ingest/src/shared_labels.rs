@@ -1,4 +1,7 @@
-//! The files of one photo, such as a JPEG and its RAW file, share their labels.
+//! Makes the files of one photo, such as a JPEG and its RAW file, share their labels.
+//!
+//! If a parent has tagged a RAW file and imports its JPEG later, the JPEG is shown for both, and the tags would seem to
+//! be lost. So at its end an admission asks [`missing_labels`] what each file of the new photos lacks.
 
 use std::collections::{BTreeSet, HashSet};
 
@@ -7,8 +10,10 @@ use kinfolio_core::error::Result;
 use kinfolio_core::reading::labels::shared_albums;
 use kinfolio_core::reading::photo::GUEST_FOLDER;
 
-/// The labels, texts and stars that some files lack and others of the same photo have, as changes. Only for photos
-/// with one of `files`.
+/// For each photo that has one of the new `files`: the changes that give each of its files the labels, texts and stars
+/// of the others.
+///
+/// A new file is separated from its photo instead if showing it would replace people's work on an earlier file.
 pub(crate) fn missing_labels(
     view: &View,
     files: &[FileHash],
@@ -26,7 +31,7 @@ pub(crate) fn missing_labels(
         }
         met.extend(whole_photo.iter().copied());
         let mut photos = view.photos(&whole_photo)?;
-        // So that a file stays hidden when it leaves its photo.
+        // Each hidden file gets a flag of its own, so that it stays hidden if it is later separated from its photo.
         let hidden = PhotoChange {
             hidden: Some(true),
             ..PhotoChange::default()
@@ -37,7 +42,8 @@ pub(crate) fn missing_labels(
                 .filter(|photo| photo.hidden)
                 .map(|photo| (photo.id, hidden.clone())),
         );
-        // 088a1b0 recorded no uploader. Its guests' files must not take the household's into a shared album.
+        // Release 0.2 recorded no uploader, so its guests' files can be part of a household's photo. They must not take
+        // that photo into the guests' shared album.
         photos.retain(|photo| photo.folder != GUEST_FOLDER);
         if let [shown, others @ ..] = &photos[..]
             && shown.metadata.grouping != Grouping::default()
@@ -60,7 +66,7 @@ pub(crate) fn missing_labels(
         let tags = all(|photo| &photo.tags);
         let albums = all(|photo| &photo.albums);
         let people = all(|photo| &photo.people);
-        // Visitors see captions, and not the back of a print.
+        // Visitors of a link see captions but not the back of a print, so the caption of such an extra is not shared.
         let caption = photos
             .iter()
             .filter(|photo| photo.metadata.grouping.variant != Variant::Extra)
@@ -98,7 +104,8 @@ pub(crate) fn missing_labels(
     Ok(changes)
 }
 
-/// Whether a new file would be shown in the place of an earlier one that people have corrected, or share by a link.
+/// Whether the new file `shown` would be shown instead of an earlier file that people have corrected, or share by a
+/// link.
 fn would_replace_work(view: &View, shown: &PhotoFile, others: &[PhotoFile]) -> Result<bool> {
     for earlier in others.iter().filter(|other| other.import != shown.import) {
         let shared = shared_albums(view)?;
@@ -120,7 +127,7 @@ fn would_replace_work(view: &View, shown: &PhotoFile, others: &[PhotoFile]) -> R
     Ok(false)
 }
 
-/// The date and the position of the original, for a copy that was saved without them.
+/// The change that gives `shown` the date and position of the photo's other files, if it was saved without them.
 fn date_and_place(shown: &PhotoFile, others: &[PhotoFile]) -> PhotoChange {
     use TakenSource::{ExifModified, FileName, FileTime, FolderName};
     let is_dated = |photo: &&PhotoFile| {

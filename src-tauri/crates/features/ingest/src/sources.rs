@@ -1,6 +1,10 @@
-//! Which original was at each path when it was last imported, so that a file is recognised after it has changed.
+//! Remembers which original was at each path when it was last imported, so that a file is recognised after a change.
 //!
-//! Paths mean nothing on other devices, so this stays here. If it is lost, names and folders take its place.
+//! When a program writes a star into `Pictures/IMG_1.jpg`, the file gets a new hash. This list says which photo came
+//! from that path, so `versions.rs` can make the file a version of that photo and not a second photo.
+//!
+//! Paths mean nothing on other devices, so the list is a log on this device. If the log is lost, photos are matched by
+//! their names and folders instead.
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
@@ -14,17 +18,17 @@ use kinfolio_stores::FileState;
 use parking_lot::{MappedMutexGuard, Mutex, MutexGuard};
 use sha2::{Digest, Sha256};
 
-/// What was at a path.
+/// What was at a path when it was last imported.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Source {
     pub(crate) id: FileHash,
-    /// A [`sidecar_mark`].
+    /// The [`sidecar_fingerprint`] of the file's sidecars.
     pub(crate) sidecar: u64,
-    /// A [`values_mark`].
+    /// The [`values_fingerprint`] of the values in the file and its sidecars.
     pub(crate) values: u64,
 }
 
-/// A record of the log.
+/// A record of the log: the key of a path, what was there, and the path as text.
 type Entry = (PathKey, Source, Box<str>);
 
 /// The list of one library. It is read when it is first needed.
@@ -33,14 +37,15 @@ pub(crate) struct Sources(Mutex<Option<List>>);
 
 struct List {
     by_path: HashMap<PathKey, Source>,
-    /// The last path of each original that has been at one. It is empty if it is not valid text.
+    /// The last path from which each original was imported. The text is empty if the path is not valid UTF-8.
     paths: HashMap<FileHash, Box<str>>,
-    /// The first path of those that have been at several, until the log is shortened.
+    /// The first path of each original that was imported more than once. Shortening the log loses these.
     first_paths: HashMap<FileHash, Box<str>>,
     log: AppendLog,
 }
 
 impl Sources {
+    /// What was at `path` when it was last imported.
     pub(crate) fn at(&self, layout: &Layout, path: &PathKey) -> Result<Option<Source>> {
         Ok(self.list(layout)?.by_path.get(path).copied())
     }
@@ -122,7 +127,7 @@ impl List {
         let mut log = AppendLog::open(layout.sources(), take, || Ok(()))?;
         let records = by_path
             .iter()
-            .map(|(key, one)| encode(key, one, &paths[&one.id]));
+            .map(|(key, source)| encode(key, source, &paths[&source.id]));
         if count > 2 * by_path.len()
             && let Err(error) = log.replace(records)
         {
@@ -156,15 +161,20 @@ fn decode(record: &[u8]) -> Option<Entry> {
     Some((*key, source, str::from_utf8(path).ok()?.into()))
 }
 
-/// A number that changes when one of a file's sidecars is written; 0 without any.
-pub(crate) fn sidecar_mark(states: impl IntoIterator<Item = FileState>) -> u64 {
-    let marks = states.into_iter().map(|state| mark(&format!("{state:?}")));
-    marks.fold(0, u64::wrapping_add)
+/// A number that changes when one of a file's sidecars is written, whatever their order. It is 0 without sidecars.
+///
+/// The number is stored and depends on the `Debug` output of [`FileState`]. If that output changes, all sidecars count
+/// as changed.
+pub(crate) fn sidecar_fingerprint(states: impl IntoIterator<Item = FileState>) -> u64 {
+    let fingerprints = states
+        .into_iter()
+        .map(|state| fingerprint(&format!("{state:?}")));
+    fingerprints.fold(0, u64::wrapping_add)
 }
 
-/// A number that changes with what a file says together with its sidecar; 0 without one. The capture time counts as
-/// the camera's clock showed it.
-pub(crate) fn values_mark(values: &FileValues) -> u64 {
+/// A number that changes with the values in a file and its sidecar. It is 0 without a sidecar. The capture time counts
+/// as the camera's clock showed it, so the time zone makes no difference.
+pub(crate) fn values_fingerprint(values: &FileValues) -> u64 {
     if !values.has_sidecar {
         return 0;
     }
@@ -172,10 +182,11 @@ pub(crate) fn values_mark(values: &FileValues) -> u64 {
     let taken = values.taken.map(|at| at.wall_ms);
     let position = values.position.map(|at| (at.lat, at.lon));
     let all = (texts, values.rating, values.favorite, taken, position);
-    mark(&format!("{all:?}"))
+    fingerprint(&format!("{all:?}"))
 }
 
-fn mark(text: &str) -> u64 {
+/// Hashes `text` to a number that is never 0, because 0 stands for "no sidecar".
+fn fingerprint(text: &str) -> u64 {
     let hash = Sha256::digest(text);
     u64::from_le_bytes(std::array::from_fn(|at| hash[at])).max(1)
 }

@@ -1,9 +1,12 @@
 //! Finds the photos and JSON files of a Google Takeout that earlier imports have added, so that its archives can be
 //! imported in any order.
 //!
+//! A Takeout is split into several archives, and a photo's JSON with its date and caption can be in another archive
+//! than the photo. The pipeline does not know the library, so it asks this module through [`EarlierParts`].
+//!
 //! If the archives are imported one by one, an album misses the photos that were already in the library. It also misses
-//! those of other archives if its own archive has some. A photo from the trash of Google Photos is left out only if its
-//! JSON is imported together with it.
+//! the photos of other archives if its own archive has some. A photo from the trash of Google Photos is left out only
+//! if its JSON is imported together with it.
 
 use std::sync::OnceLock;
 
@@ -20,15 +23,15 @@ use kinfolio_search::{Query, Sort};
 
 use crate::{Ingest, Origin};
 
-/// Photos with a similar name among which edited versions are looked for.
+/// The most photos with a similar name among which edited versions are looked for.
 const SIMILAR_MAX: usize = 200;
 
-/// The library, as one import sees it. Photos that its origin may not change are unknown to it, so that its receipt
-/// does not tell their names.
+/// The library as one import sees it. Photos that the import's origin may not change are left out, so that the receipt
+/// does not reveal their names.
 pub(crate) struct TakeoutParts {
     ingest: Ingest,
     origin: Origin,
-    /// Listed when the first photo of a Takeout has no JSON.
+    /// The JSON files in the library. They are listed when they are first needed.
     jsons: OnceLock<EarlierJsons>,
 }
 
@@ -49,6 +52,7 @@ impl EarlierParts for TakeoutParts {
 
     fn json(&self, folder: &str, photo: &str) -> Option<EarlierJson> {
         let id = self.jsons().find(folder, photo)?;
+        // If the catalogue cannot be read, hidden is the safe answer.
         let is_hidden = self
             .ingest
             .projection()
@@ -79,8 +83,8 @@ impl EarlierParts for TakeoutParts {
     }
 }
 
-/// These files, and the JSON files about them that were kept because they came first. Those have the name and the place
-/// of their photo, so they are hidden with it.
+/// Returns `files` together with their Takeout JSON files, which the library keeps if they came before their photos. A
+/// JSON file has the name and position of its photo, so it has to be hidden with the photo.
 ///
 /// # Errors
 /// The catalogue cannot be read.
@@ -104,7 +108,7 @@ pub async fn with_takeout_jsons(
     ingest.read(read).await
 }
 
-/// Earlier parts are found by searches, and an index that is being rebuilt lacks some.
+/// Waits until the search index is built. Earlier parts are found by searches, which miss photos during a rebuild.
 pub(crate) async fn wait_for_index(projection: &Projection) {
     if let Err(error) = projection.wait_for_initial_index().await {
         tracing::warn!(%error, "earlier parts of a Takeout may not be found");
@@ -132,7 +136,8 @@ impl TakeoutParts {
         self.origin.may_change(view, &photo.id).unwrap_or(false)
     }
 
-    /// The photo with this name whose capture time or folder fits. `None` also if several do.
+    /// The photo with this `name` that `json` describes: the one with its capture time, or else the one in its folder.
+    /// `None` if no photo fits, or several do.
     fn described(&self, view: &View, name: &str, json: &LateJson) -> Option<PhotoFile> {
         let mut photos = named(&self.ingest, view, name).ok()?;
         photos.retain(|photo| self.may_change(view, photo));
@@ -146,6 +151,7 @@ impl TakeoutParts {
         photos.pop().filter(|_| photos.is_empty())
     }
 
+    /// The edited copies that Google Photos has put beside `original`, such as `IMG_1-edited.jpg`.
     fn edited_copies(&self, view: &View, original: &PhotoFile) -> Option<Vec<PhotoFile>> {
         let query = phrase(original.name.rsplit_once('.')?.0)?;
         let page =
@@ -155,8 +161,8 @@ impl TakeoutParts {
                 .search(view, &query, Sort::Newest, None, SIMILAR_MAX);
         let mut photos = view.photos(&page.ok()?.ids).ok()?;
         let folder = folder_name(&original.folder);
-        photos.retain(|one| {
-            folder_name(&one.folder) == folder && is_edited_copy(&one.name, &original.name)
+        photos.retain(|photo| {
+            folder_name(&photo.folder) == folder && is_edited_copy(&photo.name, &original.name)
         });
         Some(photos)
     }
@@ -178,6 +184,7 @@ impl TakeoutParts {
         })
     }
 
+    /// Calls `each` for every result of a search.
     fn for_each(&self, query: &str, mut each: impl FnMut(PhotoFile)) -> Result<()> {
         let view = self.ingest.projection().view();
         let query = Query::parse(query).map_err(LibraryError::BadQuery)?;
@@ -195,7 +202,8 @@ impl TakeoutParts {
     }
 }
 
-/// Whether a camera's clock can have shown this at a moment, in some time zone.
+/// Whether a camera's `clock` can have shown this time at the instant `moment_ms`. If the clock's time zone is unknown,
+/// any offset of whole quarter hours up to 14 hours fits.
 fn is_taken_at(clock: WallTime, moment_ms: Option<i64>) -> bool {
     const QUARTER_MS: i64 = 15 * 60_000;
     const ZONE_MAX_MS: i64 = 14 * 3_600_000;

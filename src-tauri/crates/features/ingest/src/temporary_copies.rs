@@ -1,8 +1,10 @@
-//! Keeps a copy of each new file in place until a backup or another device has it. Otherwise a *Save* in another
-//! program would destroy the only original.
+//! A worker that keeps a copy of each new file in place until a backup or another device has the original.
 //!
-//! The ledger knows nothing of these copies, so they make no photo safe. One becomes the library's own copy when its
-//! file is overwritten, damaged or deleted.
+//! Without the copy, somebody who crops a new photo in another program and presses *Save* would destroy the only
+//! original. The room for the copies is limited, and the newest photos come first.
+//!
+//! The ledger knows nothing of these copies, so they make no photo safe. When a file is overwritten, damaged or
+//! deleted, [`keep`] makes its temporary copy the library's own.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,13 +20,13 @@ use kinfolio_stores::{Cancel, OriginalError, OriginalStore};
 
 use crate::Ingest;
 
-/// Most copies. Each round asks the catalogue about all of them.
+/// The most copies. Their number is limited because each round asks the catalogue about all of them.
 const COPIES_MAX: usize = 2_000;
 
-/// The most room that they take.
+/// The most room that the copies take.
 const BYTES_MAX: u64 = 2_000_000_000;
 
-/// They also take at most this part of the room that is free without them.
+/// The copies also take at most the free room divided by this number, where their own room counts as free.
 const FREE_PART: u64 = 10;
 
 const DAY_MS: i64 = 24 * 3_600_000;
@@ -32,17 +34,17 @@ const DAY_MS: i64 = 24 * 3_600_000;
 /// An original that should have a copy.
 #[derive(Clone, Copy)]
 struct Wanted {
-    /// The day on which it was added, and its capture time.
+    /// The day on which the original was added, and its capture time. Larger values get a copy first.
     newness: (i64, i64),
     size: u64,
 }
 
 #[derive(Default)]
 pub(crate) struct KeepingCopies {
-    /// How far the catalogue was looked at. `None` before the first round.
+    /// How far the catalogue's changes were looked at. `None` before the first round.
     seen: Option<Cursor>,
-    /// Those that fit into the room. The others are looked at again after the next start, because following a first
-    /// backup of 50 GB would copy all of that.
+    /// The originals that need a copy and fit into the room. The others are considered again only after the next start.
+    /// Otherwise each photo that a first backup of 50 GB stores would free room for the next, and all would be copied.
     wanted: BTreeMap<FileHash, Wanted>,
     /// The store, once it has been opened.
     store: Option<OriginalStore>,
@@ -64,7 +66,7 @@ impl Worker<Ingest> for KeepingCopies {
         if ingest.stores().in_place.is_empty() && self.seen.is_some() && self.wanted.is_empty() {
             return Ok(Next::Change);
         }
-        // Each batch of an import would push out the one before.
+        // The worker waits for the end of an import, because each batch would push out the copies of the batch before.
         if ingest.is_importing() {
             return Ok(Next::After(Duration::from_secs(1)));
         }
@@ -76,7 +78,7 @@ impl Worker<Ingest> for KeepingCopies {
         let mut missing = Vec::from_iter(
             self.wanted
                 .iter()
-                .map(|(id, one)| (Reverse(one.newness), *id)),
+                .map(|(id, original)| (Reverse(original.newness), *id)),
         );
         missing.retain(|(_, id)| !store(ingest).holds(id));
         missing.sort_unstable();
@@ -89,7 +91,8 @@ impl Worker<Ingest> for KeepingCopies {
     }
 }
 
-/// Decides which originals have a copy from now on, and deletes the copies of the others. It blocks.
+/// Decides which originals have a copy from now on, and deletes the copies of the others. `wanted` is the result of the
+/// last round, which has seen the catalogue up to `seen`. It blocks.
 fn choose(
     ingest: &Ingest,
     view: &View,
@@ -97,11 +100,11 @@ fn choose(
     mut wanted: BTreeMap<FileHash, Wanted>,
 ) -> Result<BTreeMap<FileHash, Wanted>> {
     let (store, in_place) = (store(ingest), &ingest.stores().in_place);
-    let mut kept = BTreeSet::from_iter(wanted.keys().copied());
+    let mut copied = BTreeSet::from_iter(wanted.keys().copied());
     let mut changed = Vec::new();
     match seen {
         None => {
-            kept.extend(store.ids());
+            copied.extend(store.ids());
             changed.extend(in_place.ids());
         }
         Some(mut cursor) => {
@@ -112,7 +115,7 @@ fn choose(
             }
         }
     }
-    for id in &kept {
+    for id in &copied {
         if !is_only_in_place(ingest, view, id)? {
             wanted.remove(id);
         }
@@ -130,23 +133,24 @@ fn choose(
     let root = ingest.layout().root();
     let held = wanted
         .iter()
-        .filter(|(id, _)| kept.contains(id) && store.holds(id));
+        .filter(|(id, _)| copied.contains(id) && store.holds(id));
     let free = fs4::available_space(root).doing("measure", root)?
-        + held.map(|(_, one)| one.size).sum::<u64>();
+        + held.map(|(_, original)| original.size).sum::<u64>();
     let mut room = BYTES_MAX.min(free / FREE_PART);
     let mut newest_first = Vec::from_iter(wanted);
-    newest_first.sort_by_key(|(_, one)| Reverse(one.newness));
+    newest_first.sort_by_key(|(_, original)| Reverse(original.newness));
     let mut chosen = BTreeMap::new();
-    for (id, one) in newest_first {
-        // Its file may have been overwritten a moment ago.
+    for (id, original) in newest_first {
+        // The file may have been overwritten a moment ago. The copy is then the last one, and stays whatever the limits
+        // are.
         let is_last =
-            || kept.contains(&id) && store.holds(&id) && in_place.unchanged(&id).is_none();
-        if one.size <= room && chosen.len() < COPIES_MAX || is_last() {
-            room = room.saturating_sub(one.size);
-            chosen.insert(id, one);
+            || copied.contains(&id) && store.holds(&id) && in_place.unchanged(&id).is_none();
+        if original.size <= room && chosen.len() < COPIES_MAX || is_last() {
+            room = room.saturating_sub(original.size);
+            chosen.insert(id, original);
         }
     }
-    for id in kept.iter().filter(|id| !chosen.contains_key(id)) {
+    for id in copied.iter().filter(|id| !chosen.contains_key(id)) {
         store
             .remove(id)
             .map_err(|error| ingest.original_error(error))?;
@@ -154,6 +158,7 @@ fn choose(
     Ok(chosen)
 }
 
+/// Whether an original is in place here, and no device or backup has a copy of it.
 fn is_only_in_place(ingest: &Ingest, view: &View, id: &FileHash) -> Result<bool> {
     if !ingest.stores().in_place.contains(id) || !view.contains_unpurged(id)? {
         return Ok(false);
@@ -177,7 +182,8 @@ fn copy(
     if let Some(file) = ingest.stores().in_place.unchanged(&id) {
         match store.stage_file(&file.path, 0, &Cancel::new()) {
             Ok(staged) if staged.id == id => drop(store.publish(vec![staged])?),
-            // The file has rotted, and the check of the files in place reports that.
+            // drop(ingest => The file has other bytes although the system reports no change. The check of the files in
+            // place reports that.
             Ok(_) => drop(ingest.stores().in_place.distrust(id)),
             Err(
                 OriginalError::Read { .. }
@@ -190,7 +196,7 @@ fn copy(
     Ok(store)
 }
 
-/// Makes the temporary copy of an original the library's own, if there is an intact one. It blocks.
+/// Makes the temporary copy of an original the library's own. Returns whether there was an intact one. It blocks.
 pub(crate) fn keep(ingest: &Ingest, id: &FileHash) -> Result<bool> {
     let temporary = store(ingest);
     if !temporary.holds(id) {

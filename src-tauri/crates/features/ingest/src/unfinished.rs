@@ -1,6 +1,10 @@
-//! Some formats do not say how long they are, so a file that arrives by itself can be imported before it is whole.
-//! When the whole file follows, the unfinished one goes to the trash. No byte is lost that way, and a
-//! photo that somebody has worked on stays.
+//! Moves a partly transferred file to the trash once the whole file has arrived.
+//!
+//! Some formats, such as RAW files and GIFs, do not say how long they are. If a copy into a watched folder or a phone's
+//! inbox stalls, the first half can be imported as a photo, and the timeline would later show that photo twice.
+//!
+//! A file counts as partial only if its bytes are the beginning of the whole file, so no byte is lost. It stays if
+//! somebody has worked on its photo, or if it has details that the whole file lacks.
 
 use std::fs::File;
 use std::io::{self, Read};
@@ -16,12 +20,12 @@ use kinfolio_environment::now_ms;
 
 use crate::{Ingest, Origin};
 
-/// An older photo stays, because somebody may have meant to keep it.
+/// A partial file that was added longer ago than this stays, because somebody may have meant to keep it.
 const AGE_MAX_MS: i64 = 7 * 24 * 60 * 60 * 1000;
 
 const CHUNK_BYTES: usize = 64 << 10;
 
-/// Trashes the unfinished forms of these new photos among those with the same name.
+/// Trashes the partial forms of the `new` photos. They are looked for among the photos with the same name.
 pub(crate) async fn trash_by_name(ingest: &Ingest, new: Vec<FileHash>) -> Result<()> {
     if !new.is_empty() {
         ingest.projection().wait_until_indexed().await?;
@@ -32,7 +36,7 @@ pub(crate) async fn trash_by_name(ingest: &Ingest, new: Vec<FileHash>) -> Result
     trash(ingest, new, same_name).await
 }
 
-/// Trashes `earlier` if it is an unfinished form of `new`, and the origin of `new` may change it.
+/// Trashes `earlier` if it is a partial form of `new`, and if `origin`, which has brought `new`, may change it.
 pub async fn trash_if_continued(
     ingest: &Ingest,
     origin: Origin,
@@ -46,6 +50,7 @@ pub async fn trash_if_continued(
     .await
 }
 
+/// For each of the `new` photos, trashes those of its `candidates` that are partial forms of it.
 async fn trash(
     ingest: &Ingest,
     new: Vec<FileHash>,
@@ -57,21 +62,21 @@ async fn trash(
         let mut found = Vec::new();
         let path = |photo: &PhotoFile| here.stores().originals.path(&photo.id);
         for whole in view.photos(&new)?.iter().filter(|photo| !photo.trashed) {
-            for part in candidates(&here, &view, whole)? {
-                let is_recent = part
+            for partial in candidates(&here, &view, whole)? {
+                let is_recent = partial
                     .added_ms
                     .is_some_and(|added| now_ms() - added <= AGE_MAX_MS);
-                let may_be = part.current() != whole.current()
-                    && part.size <= whole.size
-                    && !part.trashed
+                let may_be_partial = partial.current() != whole.current()
+                    && partial.size <= whole.size
+                    && !partial.trashed
                     && is_recent;
                 // An original that is not on this device cannot be compared, and stays.
-                if may_be
-                    && says_no_more(&part, whole)
-                    && is_untouched(&view, &part)?
-                    && is_part_of(&path(&part), &path(whole)).unwrap_or(false)
+                if may_be_partial
+                    && has_no_extra_details(&partial, whole)
+                    && is_untouched(&view, &partial)?
+                    && is_beginning_of(&path(&partial), &path(whole)).unwrap_or(false)
                 {
-                    found.push(part.id);
+                    found.push(partial.id);
                 }
             }
         }
@@ -89,31 +94,34 @@ async fn trash(
         .map(drop)
 }
 
-/// Whether `whole` has all the details that `part` has got from its import.
-fn says_no_more(part: &PhotoFile, whole: &PhotoFile) -> bool {
+/// Whether `whole` has all the details that `partial` has got from its import.
+fn has_no_extra_details(partial: &PhotoFile, whole: &PhotoFile) -> bool {
     let lists = [
-        (&part.tags, &whole.tags),
-        (&part.albums, &whole.albums),
-        (&part.people, &whole.people),
+        (&partial.tags, &whole.tags),
+        (&partial.albums, &whole.albums),
+        (&partial.people, &whole.people),
     ];
-    let is_dated = part.taken_by_hand
+    let is_dated = partial.taken_by_hand
         || matches!(
-            part.metadata.taken.source,
+            partial.metadata.taken.source,
             TakenSource::Xmp | TakenSource::Takeout
         );
     lists
         .iter()
         .all(|(ours, theirs)| ours.iter().all(|label| theirs.contains(label)))
-        && whole.caption.contains(&part.caption)
-        && whole.title.contains(&part.title)
-        && (!is_dated || part.taken_at == whole.taken_at)
-        && part.position.is_none_or(|at| whole.position == Some(at))
-        && part.rating <= whole.rating
-        && part.favorite <= whole.favorite
-        && part.fields.iter().all(|field| whole.fields.contains(field))
+        && whole.caption.contains(&partial.caption)
+        && whole.title.contains(&partial.title)
+        && (!is_dated || partial.taken_at == whole.taken_at)
+        && partial.position.is_none_or(|at| whole.position == Some(at))
+        && partial.rating <= whole.rating
+        && partial.favorite <= whole.favorite
+        && partial
+            .fields
+            .iter()
+            .all(|field| whole.fields.contains(field))
 }
 
-/// Whether all that is recorded about a photo comes from files.
+/// Whether no person has worked on a photo, so that all that is recorded about it comes from files.
 fn is_untouched(view: &View, photo: &PhotoFile) -> Result<bool> {
     // A cover and an order belong to the album, so they are not in the photo's history.
     let is_arranged =
@@ -133,15 +141,15 @@ fn is_untouched(view: &View, photo: &PhotoFile) -> Result<bool> {
     }))
 }
 
-/// Whether `part` is the beginning of `whole`, followed by zeros if the file was created at its full size. Zeros in the
-/// middle are something else: Android hides a photo's position that way.
-fn is_part_of(part: &Path, whole: &Path) -> io::Result<bool> {
-    let mut part = File::open(part)?;
+/// Whether `partial` is the beginning of `whole`. It may be followed by zeros, because some programs create a file at
+/// its full size first. Zeros in the middle do not count: Android hides a photo's position that way.
+fn is_beginning_of(partial: &Path, whole: &Path) -> io::Result<bool> {
+    let mut partial = File::open(partial)?;
     let mut whole = File::open(whole)?;
     let mut ours = vec![0; CHUNK_BYTES];
     let mut theirs = vec![0; CHUNK_BYTES];
     let mut has_ended = false;
-    while let length @ 1.. = part.read(&mut ours)? {
+    while let length @ 1.. = partial.read(&mut ours)? {
         whole.read_exact(&mut theirs[..length])?;
         for (our, their) in ours[..length].iter().zip(&theirs) {
             has_ended |= our != their;

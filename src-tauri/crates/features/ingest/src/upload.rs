@@ -1,4 +1,10 @@
-//! Adds one file from a stream: stores it, reads its metadata, and records it in the ledger.
+//! Adds one file from a stream of bytes: stores it, reads its metadata, and passes it to admission.
+//!
+//! Browsers, phones, WebDAV, guests and imports from a server all end here. [`store`] does all steps. A protocol in
+//! which the description can follow the bytes calls [`Received::from_sender`] and then [`record`].
+//!
+//! A client may delete its own file once it has the answer. So these functions return only when the bytes are durable,
+//! and the record is decided or durably pending.
 
 pub mod dropped;
 pub mod resumable;
@@ -30,19 +36,19 @@ use crate::admission::{Admission, Verdict};
 use crate::error::IngestError;
 use crate::origin::Origin;
 
-/// 1995-01-01, before the first camera phone.
+/// 1995-01-01, before the first camera phone. An earlier modification time from a phone or app is ignored.
 pub const FIRST_PHONE_PHOTO_MS: i64 = 788_918_400_000;
 
 /// The description of an uploaded file.
 #[derive(Clone, Debug)]
 pub struct Upload {
-    /// Its name, including its original folders. Never used as a path.
+    /// The file's name, including its original folders. It is never used as a path.
     pub name: String,
     /// When it was last modified.
     pub modified: Option<SystemTime>,
     /// The time zone of the device that sends it.
     pub zone: Option<TimeZone>,
-    /// The sidecars that belong to it.
+    /// The contents of the file's sidecars.
     pub beside: Vec<Bytes>,
     /// The import that it belongs to. The whole import is undone together.
     pub import: Option<ImportId>,
@@ -50,9 +56,9 @@ pub struct Upload {
     pub origin: Origin,
     /// Its path in the sender's inbox.
     pub inbox_path: Option<String>,
-    /// What the program that it comes from knows about it.
+    /// What another program's library, such as Immich, knows about the file.
     pub entry: Option<LibraryEntry>,
-    /// Whether a change of an existing photo waits for a person if a link would show more.
+    /// Whether the gate holds a change of an existing photo for a person if a link would show more.
     pub holds: bool,
 }
 
@@ -81,7 +87,7 @@ pub struct Uploaded {
     pub id: FileHash,
     /// Whether the bytes were new to the library.
     pub new: bool,
-    /// Whether its photo is in the trash. It stays there.
+    /// Whether the file's photo is in the trash or purged. The upload has not brought it back.
     pub trashed: bool,
     /// Whether no device held the original any more. It is restored now.
     pub returned: bool,
@@ -94,9 +100,9 @@ pub struct Uploaded {
     pub differing: Vec<Message>,
     /// What could not be read of a new file.
     pub warnings: Vec<Message>,
-    /// Whether the record is in the ledger.
+    /// Whether the record is decided or still pending.
     pub settled: CommitState,
-    /// The height that shows it.
+    /// The height of the ledger at which the photo is shown.
     pub height: u64,
 }
 
@@ -105,13 +111,13 @@ pub struct Uploaded {
 pub struct UploadPlan {
     /// The files to upload, with their sidecars.
     pub uploads: Vec<PlannedUpload>,
-    /// The lists for [`dropped::DroppedLists`], if the files are from an export.
+    /// The text files that describe photos, if the files are from an export. See [`dropped::DroppedLists`].
     pub lists: Option<Vec<usize>>,
     /// The files that are left out because they belong to an encrypted backup.
     pub of_backups: Vec<usize>,
 }
 
-/// Which of the files with these paths are uploaded, and with which sidecars.
+/// Tells a browser which of the dropped files with these paths to upload, and with which sidecars.
 ///
 /// # Errors
 /// There are too many paths, or the library is closing.
@@ -146,7 +152,7 @@ where
     record(ingest, upload, received).await
 }
 
-/// The bytes of an upload whose description may still follow. Dropping it deletes them.
+/// The bytes of an upload in a temporary file. Its description may still follow. Dropping this value deletes the file.
 #[derive(Debug)]
 pub struct Received {
     file: Staged,
@@ -165,6 +171,7 @@ impl Received {
         Self::with(ingest, bytes, u64::MAX, true).await
     }
 
+    /// Writes at most `max` bytes, or fewer if this device's limit is lower, to a temporary file.
     async fn with<S>(ingest: &Ingest, bytes: S, max: u64, wants_sha1: bool) -> Result<Self>
     where
         S: Stream<Item = std::io::Result<Bytes>> + Send,
@@ -185,13 +192,13 @@ impl Received {
         }
     }
 
-    /// Their SHA-1, if they come from a sender.
+    /// The SHA-1 of the bytes, if they come from a phone or an app.
     pub fn sha1(&self) -> Option<Sha1> {
         self.sha1
     }
 }
 
-/// The second half of [`store`].
+/// Stores the `received` bytes as an original and admits the file. This is the second half of [`store`].
 ///
 /// # Errors
 /// The name is too long, the disk is full, or the ledger cannot write.
@@ -218,6 +225,8 @@ pub async fn record(ingest: &Ingest, upload: Upload, received: Received) -> Resu
         height: 0,
     };
     if admission.refuses(&id) {
+        // The photo was purged. The bytes are dropped, but the upload succeeds, so that the client does not send it
+        // again.
         uploaded.trashed = true;
     } else {
         let here = ingest.clone();
@@ -244,9 +253,10 @@ pub async fn record(ingest: &Ingest, upload: Upload, received: Received) -> Resu
     }
     admission.finish(notes).await?;
     let written = std::mem::take(&mut admission.written);
-    let said = written.differing.into_iter().flat_map(|one| one.1);
+    let messages = written.differing.into_iter().flat_map(|file| file.1);
     if uploaded.new {
-        uploaded.warnings.extend(said);
+        uploaded.warnings.extend(messages);
+        // Admission may have trashed or purged the new file, because people have removed its picture.
         let view = ingest.projection().view();
         let is_removed = view
             .photo(&id)?
@@ -254,7 +264,7 @@ pub async fn record(ingest: &Ingest, upload: Upload, received: Received) -> Resu
         uploaded.trashed = is_removed && origin.may_know(&view, &id)?;
     } else {
         uploaded.completed = written.completed > 0;
-        uploaded.differing = said.collect();
+        uploaded.differing = messages.collect();
     }
     (uploaded.settled, uploaded.height) = written
         .last
@@ -264,7 +274,7 @@ pub async fn record(ingest: &Ingest, upload: Upload, received: Received) -> Resu
     Ok(uploaded)
 }
 
-/// Makes the bytes durable, and reads as much of them as is needed.
+/// Makes the bytes durable as an original, and has the pipeline read the file. It blocks.
 fn store_and_read(
     ingest: &Ingest,
     pipeline: Pipeline,
@@ -323,7 +333,8 @@ where
         Ok(piece)
     })
 }
-/// What is recorded about an upload if it has a sender.
+/// What the ledger records about an upload from a phone or an app: its SHA-1, who has sent it, and its path in the
+/// inbox. Other devices need that to answer the same phone.
 pub(crate) fn notes(
     projection: &Projection,
     upload: &Upload,

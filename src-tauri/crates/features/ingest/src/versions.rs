@@ -1,25 +1,29 @@
-//! Finds the photo whose file has become an imported one.
+//! Finds the photo whose file a newly imported file has replaced. Admission then decides what the new file inherits.
 //!
-//! A file has taken the place of a photo's file if
-//! - this device has imported the photo from the same path, or the same phone has sent it under the same name,
-//! - it knows no path of the photo, name and folder are the same, and the file was changed since the photo came, or
-//! - the photo's file has been moved or renamed: it is gone from its place, or from the folder that is imported.
+//! A changed file has a new hash, so without this search every new star would make a second photo. But a wrong match is
+//! harmful too: a card uses `IMG_1.JPG` again for another shot, which must not replace the earlier photo.
 //!
-//! In the first case `core/replacement.rs` says what the new file is. In the others it must have the same picture data.
-//! An equal picture from anywhere else is another photo. Everything here blocks.
+//! A file has replaced a photo's file in these cases:
 //!
-//! A file also takes the place of a file in place whose disk is not connected, if it has the same name and folder.
+//! - This device has imported the photo from the same path, or the same phone has sent it under the same name.
+//! - This device knows no path of the photo, the name and folder are the same, and the file was changed after the photo
+//!   was added.
+//! - The photo's file was moved or renamed: it is gone from its path, or from the folder that is imported.
+//! - The photo's file is in place on a disk that is not connected, and the name and folder are the same.
 //!
-//! Some files that are no versions still take over the state of a photo:
+//! In the first case `core/replacement.rs` says what the new file is. In the other cases the file must have the same
+//! picture data. An equal picture from anywhere else is another photo.
+//!
+//! Some files that are no versions still inherit the state of a photo:
 //!
 //! - An equal picture from elsewhere is hidden if that photo is. In a watched folder it also follows that photo into
-//!   the trash, and is left out if that was purged.
+//!   the trash, and is left out if that photo was purged.
 //! - In a watched or followed folder, a file with the name and capture time of a hidden photo is hidden.
 //! - Below the feature level of its kind of version, a changed file is a new photo that is hidden, archived or trashed
-//!   if the earlier one is. A device with an older release and without a vote shows each version as a photo.
+//!   if the earlier photo is. A device with an older release and without a vote shows each version as a photo.
 //!
 //! A picture of one colour must also have the same capture time to be a version, unless it has stayed at its path and
-//! is not in a `DCIM` folder.
+//! is not in a `DCIM` folder. Everything here blocks.
 
 use std::collections::HashSet;
 use std::path::Path;
@@ -37,33 +41,34 @@ use kinfolio_ingest_pipeline::{Prepared, SourceFile};
 use kinfolio_stores::Alignment;
 
 use crate::origin::Origin;
-use crate::sources::values_mark;
+use crate::sources::values_fingerprint;
 use crate::{Ingest, contents};
 
-/// Most photos with which a file from a phone is compared.
+/// The most photos with which a file from a phone is compared.
 const SENT_BEFORE_MAX: usize = 8;
 
-/// A file that an import has read.
-pub(crate) struct Arrived<'a> {
+/// A new file that an import has read from a path on this device.
+pub(crate) struct ArrivedFile<'a> {
     pub(crate) file: NewFile<'a>,
     pub(crate) source: &'a SourceFile,
+    /// The key of the file's path.
     pub(crate) key: PathKey,
     pub(crate) folder: &'a str,
-    /// Whether a worker has found it, and not a person.
+    /// Whether background work has found the file, and not a person.
     pub(crate) is_automatic: bool,
 }
 
-/// The file that was in the place of an imported one.
-pub(crate) struct Earlier {
+/// The file that a new file has replaced, and how the two are related.
+pub(crate) struct EarlierFile {
     pub(crate) photo: PhotoFile,
-    /// `None` if they are not recorded, and its original is not here.
+    /// The earlier file's contents. `None` if they are not recorded and its original is not here.
     pub(crate) contents: Option<Contents>,
     pub(crate) relation: Relation,
-    /// Whether the new file may become a version of it. Otherwise it only takes over its state.
+    /// Whether the new file may become a version of `photo`. Otherwise it only inherits the photo's state.
     pub(crate) may_join: bool,
 }
 
-/// What is compared with an earlier file.
+/// The part of a new file that is compared with an earlier file.
 #[derive(Clone, Copy)]
 pub(crate) struct NewFile<'a> {
     pub(crate) id: FileHash,
@@ -79,8 +84,9 @@ impl<'a> NewFile<'a> {
     }
 }
 
-impl Earlier {
-    /// `path` is where both files were, if that is known.
+impl EarlierFile {
+    /// Compares the new file `now` with `photo`, by their previews too if that is needed. `path` is where both files
+    /// were, if that is known.
     pub(crate) fn of(
         ingest: &Ingest,
         view: &View,
@@ -90,21 +96,23 @@ impl Earlier {
     ) -> Result<Self> {
         let earlier = photo.id;
         let align = || ingest.stores().previews.align(&earlier, &now.id);
-        Self::judged(ingest, view, photo, (now, path), align)
+        Self::compare(ingest, view, photo, (now, path), align)
     }
 
-    /// The same without comparing the pictures, which is enough to tell damage and equal picture data.
-    pub(crate) fn at_a_glance(
+    /// Like [`EarlierFile::of`], but without the slow comparison of the previews. That is enough to recognise damage
+    /// and equal picture data.
+    pub(crate) fn without_previews(
         ingest: &Ingest,
         view: &View,
         photo: PhotoFile,
         now: NewFile<'_>,
         path: Option<&Path>,
     ) -> Result<Self> {
-        Self::judged(ingest, view, photo, (now, path), || None)
+        Self::compare(ingest, view, photo, (now, path), || None)
     }
 
-    fn judged(
+    /// Asks `core/replacement.rs` for the relation, and corrects it in two cases that depend on the path or the trash.
+    fn compare(
         ingest: &Ingest,
         view: &View,
         photo: PhotoFile,
@@ -120,14 +128,16 @@ impl Earlier {
             ingest.stores().in_place.trace(&photo.id, path)
         });
         let relation = match relation(was, now.content, trace, align) {
-            // At its own path even a blank picture may get another date. Only cameras use a name again.
+            // A blank picture with another date counts as another shot. But at the same path it is the same file with a
+            // corrected date, because only a camera uses a name again.
             Relation::Other
                 if was.has_picture_data_of(now.content) == Some(true)
                     && path.is_some_and(|path| !is_on_card(path)) =>
             {
                 Relation::Version
             }
-            // Two filled-in forms look like one with a retouch, and emptying the trash would delete the new one.
+            // Scans of two filled-in forms look like one picture with a retouch. If the new scan joined a trashed
+            // photo, emptying the trash would delete it.
             Relation::Edited(PictureEdit::INVISIBLE)
                 if photo.trashed
                     && recorded_ms(now.content.metadata).is_none()
@@ -145,8 +155,8 @@ impl Earlier {
         })
     }
 
-    /// Whether its format tells the picture data from the metadata. For other formats, a file that only has new tags
-    /// counts as edited too.
+    /// Whether the earlier file's format lets Kinfolio tell picture data from metadata. In other formats, a file that
+    /// only has new tags counts as edited too.
     pub(crate) fn has_picture_data(&self) -> bool {
         self.contents
             .as_ref()
@@ -159,11 +169,13 @@ impl Earlier {
     }
 }
 
+/// Whether the picture data differs although the width is the same.
 fn is_retouch(was: Content<'_>, now: Content<'_>) -> bool {
     was.has_picture_data_of(now) == Some(false) && was.metadata.width == now.metadata.width
 }
 
-/// Whether a file with the picture of a photo is certain to be the same shot. A blank one needs its recorded time too.
+/// Whether a `file` with the picture of `photo` is certain to be the same shot. Different shots can be equally black,
+/// so a blank picture needs the same capture time too.
 pub(crate) fn is_copy(photo: &PhotoFile, file: &Metadata) -> bool {
     let time = recorded_ms(file);
     !photo.metadata.is_blank() || time.is_some() && time == recorded_ms(&photo.metadata)
@@ -185,7 +197,7 @@ pub(crate) fn hidden_shots(view: &View) -> Result<HashSet<(String, i64)>> {
     Ok(shots)
 }
 
-/// The originals that were imported from a path, the likelier one first.
+/// The originals that were at a path: first the one that was imported from it last, then the one in place there.
 pub(crate) fn at_path(ingest: &Ingest, key: &PathKey) -> Result<Vec<FileHash>> {
     let imported = ingest.state.sources.at(ingest.layout(), key)?;
     let imported = imported.map(|source| source.id);
@@ -195,7 +207,7 @@ pub(crate) fn at_path(ingest: &Ingest, key: &PathKey) -> Result<Vec<FileHash>> {
     Ok(ids)
 }
 
-/// The other files with the picture of this one.
+/// The files other than `id` that have the picture data of `file`.
 pub(crate) fn with_picture_of(view: &View, id: FileHash, file: &Metadata) -> Result<Vec<FileHash>> {
     let Some(picture) = file.picture() else {
         return Ok(Vec::new());
@@ -205,13 +217,19 @@ pub(crate) fn with_picture_of(view: &View, id: FileHash, file: &Metadata) -> Res
     Ok(ids)
 }
 
-/// The photo of which a new file is a version, or else the one that was at its path.
-pub(crate) fn earlier(ingest: &Ingest, view: &View, file: &Arrived<'_>) -> Result<Option<Earlier>> {
+/// Finds the photo of which a new file is a version. Failing that, this returns a trashed photo with its picture if
+/// background work has found the file, or else the photo that was at its path.
+pub(crate) fn find_replaced(
+    ingest: &Ingest,
+    view: &View,
+    file: &ArrivedFile<'_>,
+) -> Result<Option<EarlierFile>> {
     let (new, metadata) = (file.file, file.file.content.metadata);
+    // The photos that were at the same path come first.
     let mut replaced = None;
     for photo in view.photos(&at_path(ingest, &file.key)?)? {
         if photo.id != new.id {
-            let mut earlier = Earlier::of(ingest, view, photo, new, Some(&file.source.path))?;
+            let mut earlier = EarlierFile::of(ingest, view, photo, new, Some(&file.source.path))?;
             earlier.may_join = !is_cropped_copy(ingest, &earlier, &file.source.path)?;
             if earlier.relation == Relation::Version {
                 return Ok(Some(earlier));
@@ -219,9 +237,10 @@ pub(crate) fn earlier(ingest: &Ingest, view: &View, file: &Arrived<'_>) -> Resul
             replaced.get_or_insert(earlier);
         }
     }
-    if replaced.as_ref().is_some_and(Earlier::is_same_shot) {
+    if replaced.as_ref().is_some_and(EarlierFile::is_same_shot) {
         return Ok(replaced);
     }
+    // Otherwise the file may be a photo with the same picture data that has come from another path.
     let changed_ns = file.source.modified.and_then(|time| {
         let since = time.duration_since(UNIX_EPOCH).ok()?;
         Some(since.as_nanos())
@@ -230,25 +249,25 @@ pub(crate) fn earlier(ingest: &Ingest, view: &View, file: &Arrived<'_>) -> Resul
     same_picture.retain(|photo| {
         is_latest(photo) && (photo.name == file.source.name || is_copy(photo, metadata))
     });
-    // The file of a copy in the trash may be gone too.
+    // The files of several copies may be gone. A photo outside the trash is preferred, and then one with the same name.
     same_picture.sort_by_key(|photo| (photo.purged, photo.trashed, photo.name != file.source.name));
     for photo in &same_picture {
-        if is_at_home(ingest, photo, file.source, file.folder, changed_ns)?
+        if is_at_original_path(ingest, photo, file.source, file.folder, changed_ns)?
             || is_gone(ingest, &photo.id)?
-            || has_left(ingest, photo, file)?
+            || has_moved_nearby(ingest, photo, file)?
             || has_changed_disk(ingest, photo, file)?
         {
-            let earlier = Earlier::at_a_glance(ingest, view, photo.clone(), new, None)?;
+            let earlier = EarlierFile::without_previews(ingest, view, photo.clone(), new, None)?;
             if earlier.relation == Relation::Version {
                 return Ok(Some(earlier));
             }
         }
     }
-    // What nobody wants does not come back by itself, wherever its file is now.
+    // A trashed picture does not come back by itself, wherever its file is now.
     let unwanted = same_picture.into_iter().next().filter(|photo| {
         file.is_automatic && photo.trashed && !photo.purged && is_copy(photo, metadata)
     });
-    let unwanted = unwanted.map(|photo| Earlier {
+    let unwanted = unwanted.map(|photo| EarlierFile {
         photo,
         contents: None,
         relation: Relation::Version,
@@ -259,7 +278,7 @@ pub(crate) fn earlier(ingest: &Ingest, view: &View, file: &Arrived<'_>) -> Resul
 
 /// Whether the earlier file was cropped while it is still there under another name. For example, somebody copies a
 /// group photo twice and crops each copy to one person. Those are three photos.
-fn is_cropped_copy(ingest: &Ingest, earlier: &Earlier, path: &Path) -> Result<bool> {
+fn is_cropped_copy(ingest: &Ingest, earlier: &EarlierFile, path: &Path) -> Result<bool> {
     let Relation::Edited(edit) = earlier.relation else {
         return Ok(false);
     };
@@ -282,22 +301,23 @@ fn is_cropped_copy(ingest: &Ingest, earlier: &Earlier, path: &Path) -> Result<bo
         .any(|other| other.file_name() != path.file_name() && is_unchanged(other)))
 }
 
-/// The photo that a phone has sent before under the name of a new file, if that is or may be the same shot.
-/// `inbox_path` is where the phone has put the new one.
+/// The photo that the same phone has sent before under the name of a new file, if that is or may be the same shot.
+/// `inbox_path` is where the phone has put the new file.
 pub(crate) fn sent_before(
     ingest: &Ingest,
     view: &View,
     origin: &Origin,
     file: &Prepared,
     inbox_path: Option<&str>,
-) -> Result<Option<Earlier>> {
+) -> Result<Option<EarlierFile>> {
     let Some(sender) = origin.sender() else {
         return Ok(None);
     };
     let in_inbox = inbox_path
         .map(|path| view.inbox_file(sender, path))
         .transpose()?;
-    let mut candidates = view.photos(in_inbox.flatten().map(|one| one.photo).as_slice())?;
+    let mut candidates = view.photos(in_inbox.flatten().map(|entry| entry.photo).as_slice())?;
+    // Without an earlier file at that path, the candidates have the same name, and the same picture or capture time.
     if candidates.is_empty() {
         candidates = view.photos(&with_picture_of(view, file.id, &file.metadata)?)?;
         candidates.retain(|photo| photo.name == file.name && is_latest(photo));
@@ -317,35 +337,39 @@ pub(crate) fn sent_before(
         if photo.id == file.id || !view.is_from(sender, &photo.id)? {
             continue;
         }
-        let mut earlier = Earlier::of(ingest, view, photo, NewFile::of(file), None)?;
+        let mut earlier = EarlierFile::of(ingest, view, photo, NewFile::of(file), None)?;
         // Anybody who can see a photo can send its file again, so having sent it is not enough.
         let uploader = origin.uploader();
         earlier.may_join = uploader.is_none() || view.uploader(&earlier.photo.id)? == uploader;
         if earlier.is_same_shot() {
             return Ok(Some(earlier));
         }
-        unclear = unclear.or(Some(earlier).filter(|one| one.relation == Relation::Unclear));
+        unclear = unclear.or(Some(earlier).filter(|earlier| earlier.relation == Relation::Unclear));
     }
     Ok(unclear)
 }
 
-/// Whether no later version has taken the place of this one.
+/// Whether no later version has replaced this file.
 pub(crate) fn is_latest(photo: &PhotoFile) -> bool {
     photo.versions.last().is_none_or(|id| *id == photo.id)
 }
 
-/// Whether a file seems to be where a photo has come from, although this device has no note of that. It may have come
-/// through another device, or with an earlier version of Kinfolio. An older copy must not take its values back.
-pub(crate) fn is_at_home(
+/// Whether `file` seems to be at the path that `photo` has come from, although this device knows no path of the photo.
+/// The photo may have come through another device, or with an earlier release.
+///
+/// `changed_ns` is when the file or its sidecar was last written. That must be after the photo was added, because an
+/// older copy must not take the photo's values back.
+pub(crate) fn is_at_original_path(
     ingest: &Ingest,
     photo: &PhotoFile,
     file: &SourceFile,
     folder: &str,
     changed_ns: Option<u128>,
 ) -> Result<bool> {
-    // A watched folder records only the last part of a path.
-    let is_inside = |one: &str, other: &str| {
-        one.strip_suffix(other)
+    // A watched folder records only the last part of a path, so either folder may be the end of the other.
+    let is_inside = |longer: &str, other: &str| {
+        longer
+            .strip_suffix(other)
             .is_some_and(|above| above.is_empty() || above.ends_with('/'))
     };
     let is_same = |known: &String| is_inside(known, folder) || is_inside(folder, known);
@@ -362,20 +386,20 @@ pub(crate) fn is_at_home(
     Ok(true)
 }
 
-/// Whether the file in place of an original is missing.
+/// Whether an original was in place, and a search finds no file of it any more.
 pub(crate) fn is_gone(ingest: &Ingest, id: &FileHash) -> Result<bool> {
     let presence = ingest.stores().in_place.find(*id)?;
     Ok(matches!(presence, Some(Presence::Gone | Presence::Missing)))
 }
 
 /// Whether a file in place seems to have changed while its disk got another drive letter.
-fn has_changed_disk(ingest: &Ingest, photo: &PhotoFile, file: &Arrived<'_>) -> Result<bool> {
+fn has_changed_disk(ingest: &Ingest, photo: &PhotoFile, file: &ArrivedFile<'_>) -> Result<bool> {
     let is_same_place = photo.name == file.source.name && photo.folder == file.folder;
     Ok(is_same_place && ingest.stores().in_place.find(photo.id)? == Some(Presence::Away))
 }
 
-/// Whether the file that a photo was copied from is gone, and was near enough to have become the imported one.
-fn has_left(ingest: &Ingest, photo: &PhotoFile, file: &Arrived<'_>) -> Result<bool> {
+/// Whether the file that a photo was copied from is gone, and was near enough to have become the new file.
+fn has_moved_nearby(ingest: &Ingest, photo: &PhotoFile, file: &ArrivedFile<'_>) -> Result<bool> {
     let Some(old) = ingest.state.sources.path_of(ingest.layout(), &photo.id)? else {
         return Ok(false);
     };
@@ -392,7 +416,7 @@ fn has_left(ingest: &Ingest, photo: &PhotoFile, file: &Arrived<'_>) -> Result<bo
         .ancestors()
         .nth(depth + 1)
         .is_some_and(|top| old.starts_with(top));
-    // The folder of a watched file does not say how far up the watched one is.
+    // A watched file's folder does not say which directory above it is watched, so the same disk has to be enough.
     let is_on_same_disk = || {
         let folder = old.ancestors().find(|folder| folder.exists());
         folder.is_some_and(|folder| platform::is_same_file_system(folder, new).unwrap_or(false))
@@ -400,14 +424,16 @@ fn has_left(ingest: &Ingest, photo: &PhotoFile, file: &Arrived<'_>) -> Result<bo
     Ok(is_in_import || file.is_automatic && is_on_same_disk())
 }
 
-/// Whether the ledger has ever had the values with this mark for a photo. If not, they are from the sidecar of a
-/// second copy, and those in the ledger were never in that sidecar.
-pub(crate) fn has_had_values(view: &View, earlier: &Earlier, mark: u64) -> Result<bool> {
+/// Whether the ledger has ever had values with this `fingerprint` for a photo. If not, they are from the sidecar of a
+/// second copy, which never had the values that are in the ledger.
+pub(crate) fn has_had_values(view: &View, earlier: &EarlierFile, fingerprint: u64) -> Result<bool> {
     let mut all = Vec::from_iter(earlier.contents.iter().map(|all| all.values.clone()));
     for entry in view.history(&earlier.photo.id)? {
         if let HistoryEvent::FileChanged(change) = entry.what {
             all.extend([change.before, change.after]);
         }
     }
-    Ok(all.iter().any(|values| values_mark(values) == mark))
+    Ok(all
+        .iter()
+        .any(|values| values_fingerprint(values) == fingerprint))
 }

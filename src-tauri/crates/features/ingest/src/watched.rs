@@ -1,12 +1,14 @@
-//! Watched folders: this device imports the photos and videos that appear in them. The list is this device's own,
-//! because paths mean nothing on others.
+//! Watched folders: this device imports the photos and videos that appear in them.
 //!
-//! Which folders in place are followed, and where they are now, is kept with those folders. The list here repeats that,
-//! so that older versions can read it.
+//! Each folder has a task that asks a `Scanner` for new files and imports them. The list of folders is a file on this
+//! device, because paths mean nothing on other devices.
 //!
-//! A folder that is not followed in place has its new files copied, but files that are in place already stay there. The
-//! status names the first 1,000 files that are left out or unreadable, and a hidden folder or a trash counts as one.
-//! The API shows these paths only with the scope `admin`.
+//! A followed folder in place is watched too. `core/stores/in_place.rs` keeps which of those are followed and where
+//! they are now. The list here repeats that, so that older releases can read it.
+//!
+//! Other watched folders have their new files copied, but files that are in place already stay there. The status names
+//! the first 1,000 files that are left out or unreadable, and a hidden folder or a trash counts as one file. The API
+//! shows these paths only with the scope `admin`.
 
 mod left_out;
 mod scanner;
@@ -38,11 +40,12 @@ use seen::Seen;
 
 const FOLDERS_MAX: usize = 100;
 
-/// The shortest and the longest pause between two looks at a folder.
-const PAUSES: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(60));
+/// The shortest and the longest pause between two scans of a folder.
+const PAUSE_MIN: Duration = Duration::from_secs(2);
+const PAUSE_MAX: Duration = Duration::from_secs(60);
 
-/// The pause is this many times as long as the look, unless files are waiting.
-const REST: u32 = 500;
+/// The pause is this many times as long as the scan, unless files are waiting.
+const REST_PER_SCAN: u32 = 500;
 
 /// A folder to watch.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -56,7 +59,7 @@ pub struct Folder {
     /// Whether its files stay in place instead of being copied.
     #[serde(default)]
     pub in_place: bool,
-    /// The folder in place that it stands for. Older versions do not write this.
+    /// The folder in place that this entry repeats. Older releases do not write this.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub follows: Option<FolderId>,
 }
@@ -70,7 +73,7 @@ impl Folder {
     }
 }
 
-/// How watching a folder goes.
+/// The status of a watched folder.
 #[derive(Clone, Debug, Default)]
 pub struct Status {
     /// Whether the folder is not there. Watching continues when it is back.
@@ -117,8 +120,9 @@ impl WatchError {
 /// What a library keeps in memory about its watched folders.
 #[derive(Default)]
 pub(crate) struct State {
-    /// Set once this process watches.
+    /// Set once [`start`] was called. A short command only changes the list, and watches nothing.
     started: OnceLock<()>,
+    /// For each folder that has a task: the token that stops the task, and its latest status.
     running: Mutex<BTreeMap<PathBuf, (CancellationToken, Status)>>,
     /// Locked while the list changes.
     changing: Mutex<()>,
@@ -154,7 +158,8 @@ pub fn list(ingest: &Ingest) -> Result<Vec<(Folder, Option<Status>)>> {
     Ok(folders.into_iter().map(with_status).collect())
 }
 
-/// Watches a folder from now on, and imports what is in it. If it is watched already, its labels are replaced.
+/// Watches a folder from now on, and imports what is in it. If the folder is watched already, its tags and albums are
+/// replaced.
 ///
 /// # Errors
 /// It is no folder, a label is not valid, or the list cannot be written.
@@ -165,6 +170,7 @@ pub async fn add(ingest: &Ingest, mut folder: Folder) -> Result<(), WatchError> 
     let root = tokio::fs::canonicalize(ingest.layout().root())
         .await
         .unwrap_or_default();
+    // A folder inside the library would import the library's own files. And the list is JSON, so the path must be text.
     let real = tokio::fs::canonicalize(&folder.path).await;
     if !real.is_ok_and(|real| real.is_dir() && !real.starts_with(root))
         || folder.path.to_str().is_none()
@@ -188,6 +194,8 @@ pub async fn remove(ingest: &Ingest, path: PathBuf) -> Result<(), WatchError> {
     }
 }
 
+/// Replaces the entry for `path`, or removes it if `with` is `None`. The folder in place at that path is followed or
+/// unfollowed to match.
 async fn replace(ingest: &Ingest, path: PathBuf, with: Option<Folder>) -> Result<()> {
     let here = ingest.clone();
     let change = move || {
@@ -223,15 +231,19 @@ pub(crate) fn follow_folders(ingest: &Ingest) -> Result<()> {
     save(ingest, &before, &with_followed(ingest, &before))
 }
 
-/// Follows the folders in place that only this list has, because an older version has written it or the list of folders
-/// in place was damaged. Call it before those are looked for: once one has moved, its path here no longer names it.
+/// Marks the folders in place as followed that only the list of watched folders has. That happens if an older release
+/// has written the list, or if the list of folders in place was damaged.
+///
+/// Call this before the folders in place are located. Once a folder is found to have moved, its path here no longer
+/// names it.
 pub(crate) fn follow_listed(ingest: &Ingest) -> Result<()> {
     let in_place = &ingest.stores().in_place;
     let _changing = ingest.state.watched.changing.lock();
     let before = folders(ingest)?;
-    // A folder that was taken off that list on purpose is gone from its path.
+    // A folder that has left the list of folders in place on purpose is gone from its path too.
     let is_lost = |folder: &Folder, id| in_place.folder(id).is_none() && folder.path.is_dir();
-    let is_new = |one: &&Folder| one.in_place && one.follows.is_none_or(|id| is_lost(one, id));
+    let is_new =
+        |folder: &&Folder| folder.in_place && folder.follows.is_none_or(|id| is_lost(folder, id));
     let new = Vec::from_iter(before.iter().filter(is_new));
     if new.is_empty() {
         return Ok(());
@@ -242,17 +254,17 @@ pub(crate) fn follow_listed(ingest: &Ingest) -> Result<()> {
     save(ingest, &before, &with_followed(ingest, &before))
 }
 
-/// The same list with the followed folders in place as they are now.
+/// Returns `all` with its entries for folders in place replaced by the folders that are followed now.
 fn with_followed(ingest: &Ingest, all: &[Folder]) -> Vec<Folder> {
     let in_place = &ingest.stores().in_place;
     let mut followed = in_place.folders();
-    followed.retain(|one| {
-        one.state != FolderState::GivenUp
-            && one.folder.path.is_absolute()
-            && one.folder.path.to_str().is_some()
+    followed.retain(|status| {
+        status.state != FolderState::GivenUp
+            && status.folder.path.is_absolute()
+            && status.folder.path.to_str().is_some()
     });
     // Two disks can have a folder at the same path. It is watched for the one that is connected.
-    followed.sort_by_key(|one| one.state != FolderState::Here);
+    followed.sort_by_key(|status| status.state != FolderState::Here);
     let position = |path: &Path| {
         all.iter()
             .position(|folder| folder.path == path)
@@ -262,7 +274,7 @@ fn with_followed(ingest: &Ingest, all: &[Folder]) -> Vec<Folder> {
     for status in followed {
         let folder = status.folder;
         if let Some(Following { tags, albums }) = folder.following
-            && list.iter().all(|one| one.path != folder.path)
+            && list.iter().all(|other| other.path != folder.path)
         {
             list.push(Folder {
                 path: folder.path,
@@ -277,7 +289,8 @@ fn with_followed(ingest: &Ingest, all: &[Folder]) -> Vec<Folder> {
     list
 }
 
-/// Writes the list if it has changed, and watches its folders instead of those `before`.
+/// Writes the list `all` if it differs from `before`. Stops the tasks of the entries that have changed or gone, and
+/// starts tasks for the new entries.
 fn save(ingest: &Ingest, before: &[Folder], all: &[Folder]) -> Result<()> {
     if before == all {
         return Ok(());
@@ -287,7 +300,7 @@ fn save(ingest: &Ingest, before: &[Folder], all: &[Folder]) -> Result<()> {
         if let Some((stop, _)) = ingest.state.watched.running.lock().remove(&folder.path) {
             stop.cancel();
         }
-        if all.iter().all(|one| one.path != folder.path) {
+        if all.iter().all(|other| other.path != folder.path) {
             Seen::delete(&seen_file(ingest.layout(), &folder.path));
         }
     }
@@ -298,7 +311,7 @@ fn save(ingest: &Ingest, before: &[Folder], all: &[Folder]) -> Result<()> {
     Ok(())
 }
 
-/// Begins to watch, until the library closes.
+/// Starts a task for each watched folder. The tasks run until the library closes, and a second call does nothing.
 pub fn start(ingest: &Ingest) {
     let _changing = ingest.state.watched.changing.lock();
     if ingest.state.watched.started.set(()).is_ok() {
@@ -325,6 +338,8 @@ fn spawn(ingest: &Ingest, folder: Folder) {
         .spawn(async move { stop.run_until_cancelled(watch(&here, &folder)).await });
 }
 
+/// The task of one folder: scans it, imports the files that are ready, updates the status and pauses. It returns only
+/// if the folder is no longer watched or a scan has failed to run.
 async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
     let own = tokio::fs::canonicalize(ingest.layout().root())
         .await
@@ -336,23 +351,23 @@ async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
     );
     let mut status = Status::default();
     loop {
-        let began = Instant::now();
+        let started_at = Instant::now();
         let before = status.clone();
-        // A share that hangs must not keep the library from closing, so the library does not wait for this.
-        // Files in place were read by their import. Only albums would be new to their photos.
+        // A file that is listed in place was read by its import. It is imported again only if this folder adds albums.
         let has_albums = !folder.albums.is_empty() && !folder.in_place;
         let in_place = ingest.stores().in_place.clone();
         let followed = folder.in_place.then(|| folder.path.clone());
         let here = ingest.clone();
-        let look = tokio::task::spawn_blocking(move || {
-            // A camera's card may have got the letter of the folder's disk, before the look or during it.
+        // A share that hangs must not keep the library from closing, so the library does not wait for this thread.
+        let scan = tokio::task::spawn_blocking(move || {
+            // A camera's card may have got the drive letter of the folder's disk, before the scan or during it.
             let is_here = || {
                 followed
                     .as_ref()
                     .is_none_or(|path| in_place.is_followed_at(path).unwrap_or(false))
             };
             let is_read = |path: &Path| !has_albums && in_place.is_listed_at(path);
-            let ready = is_here().then(|| scanner.look(Instant::now(), &is_read));
+            let ready = is_here().then(|| scanner.scan(Instant::now(), &is_read));
             let ready = ready.filter(|ready| ready.is_empty() || is_here());
             if ready.is_none() {
                 scanner.note_missing();
@@ -365,9 +380,13 @@ async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
             (ready.unwrap_or_default(), scanner)
         });
         let ready;
-        (ready, scanner) = look.await.ok()?;
-        let rest = if scanner.waiting() == 0 { REST } else { 1 };
-        let mut pause = (began.elapsed() * rest).clamp(PAUSES.0, PAUSES.1);
+        (ready, scanner) = scan.await.ok()?;
+        let rest = if scanner.waiting() == 0 {
+            REST_PER_SCAN
+        } else {
+            1
+        };
+        let mut pause = (started_at.elapsed() * rest).clamp(PAUSE_MIN, PAUSE_MAX);
         let mut failure = None;
         if !ready.is_empty() {
             let request = Request {
@@ -387,10 +406,11 @@ async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
             } else {
                 status.added_ms
             };
+            // After a successful import more files may be ready, because a scan returns only a limited number.
             pause = if job.state == JobState::Done {
                 Duration::ZERO
             } else {
-                PAUSES.1
+                PAUSE_MAX
             };
             let error = job.error_code.zip(job.error.clone());
             failure = error.map(|(code, text)| Trouble::coded(code, text));

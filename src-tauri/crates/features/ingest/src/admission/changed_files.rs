@@ -1,33 +1,33 @@
-//! Decides what it means for a photo that another program has written into its file or its sidecar.
+//! Decides what it means for a photo that another program has written into its file, so that the file has new bytes.
 //!
-//! The same change on two PCs counts once. If their files differ, each is a version with an entry in the history. A
-//! change by the id of an earlier version applies to the photo. Undoing a value that a person has set does not bring
-//! back a value that the file got in between.
-
-use std::path::Path;
+//! [`Admission::find_earlier`] finds the file that the new file has replaced. [`Admission::decide_inheritance`] decides
+//! whether the new file becomes a version of that photo, and [`Admission::apply_inheritance`] carries that out.
+//! `known_files.rs` handles the changes that bring no new bytes.
+//!
+//! A changed file must never reveal a photo. If somebody hides a photo and Lightroom then writes a star into its file,
+//! the new bytes must not appear in the timeline as a new photo. So a file that cannot become a version still inherits
+//! whether the earlier photo is hidden or archived, and follows it into the trash if it is the same shot.
+//!
+//! The same change on two PCs counts once. If their files differ, each file is a version with an entry in the history.
+//! A change that names the id of an earlier version applies to the photo. Undoing a value that a person has set does
+//! not bring back a value that the file got in between.
 
 use kinfolio_catalog::{
-    Contents, FeatureLevel, FileChange, FileHash, FileValues, LibraryEdit, PhotoAdded, PhotoChange,
-    PhotoFile, PictureEdit, View, version,
+    FeatureLevel, FileChange, FileHash, FileValues, LibraryEdit, PhotoAdded, PhotoChange,
+    PictureEdit, View, version,
 };
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::earlier_values::Past;
-use kinfolio_core::reading::labels::may_be_shared;
-use kinfolio_core::replacement::{Content, Relation};
+use kinfolio_core::replacement::Relation;
 use kinfolio_core::writing::feature_level;
-use kinfolio_core::writing::submit::edit_context;
-use kinfolio_formats::Described;
 use kinfolio_formats::names::escaped_path;
-use kinfolio_formats::xmp::packed;
 use kinfolio_ingest_pipeline::{Prepared, SourceFile};
 use kinfolio_messages::Message;
 use tokio::time::Instant;
 
 use super::Admission;
-use crate::filling_gaps::change_of;
-use crate::sources::{Source, values_mark};
-use crate::versions::{self, Arrived, Earlier, NewFile};
-use crate::{Ingest, contents, messages};
+use crate::messages;
+use crate::versions::{self, ArrivedFile, EarlierFile, NewFile};
 
 /// What a new file inherits from the earlier file whose place it has taken.
 pub(super) enum Inheritance {
@@ -44,22 +44,13 @@ pub(super) enum Inheritance {
     Version(Box<FileValues>),
 }
 
-/// A known file that has changed, or whose sidecar has.
-struct Changed {
-    earlier: Earlier,
-    /// The contents of the file, if it has taken the place of another one.
-    replacement: Option<Contents>,
-    /// Whether the earlier values in the ledger may be from another sidecar than the one at this path.
-    is_second_copy: bool,
-}
-
 impl Admission {
-    /// Notes where a new file is from, and finds the file that was there before. Also says whether the new one
-    /// has to be hidden, as a copy of a hidden photo is.
+    /// Finds the file that a new file has replaced, and queues the entry for the new file's path. Also returns whether
+    /// the new photo must be hidden, because it is a copy of a hidden photo or may be an edit of a purged one.
     pub(super) async fn find_earlier(
         &mut self,
         file: &mut Prepared,
-    ) -> Result<(Option<Earlier>, bool)> {
+    ) -> Result<(Option<EarlierFile>, bool)> {
         let view = self.ingest.projection().view();
         let same_picture = versions::with_picture_of(&view, file.id, &file.metadata)?;
         let mut is_copy_of_hidden = false;
@@ -70,7 +61,8 @@ impl Admission {
                 is_copy_of_hidden |= versions::is_copy(&hidden, &file.metadata);
             }
         }
-        // Another program may have saved it again and moved it, and nobody looks at what a worker imports.
+        // Another program may have compressed a hidden photo again and moved it, which leaves only its name and capture
+        // time to recognise it by. No person looks at what background work imports, so that is enough to hide it.
         if self.policy.is_automatic()
             && let Some(ms) = versions::recorded_ms(&file.metadata)
         {
@@ -82,26 +74,29 @@ impl Admission {
         }
         drop(view);
         let earlier = self.look_for_earlier(file, &same_picture).await?;
-        // A version is hidden if its own photo is.
+        // A version shares the visibility of its own photo, whatever other copies of the picture are hidden.
         let is_version = earlier
             .as_ref()
-            .is_some_and(|one| one.relation == Relation::Version && one.may_join);
+            .is_some_and(|earlier| earlier.relation == Relation::Version && earlier.may_join);
         // A purged photo has no preview to compare with, so only a person can tell whether this is its edit.
         let may_be_purged = earlier
             .as_ref()
-            .is_some_and(|one| one.photo.purged && one.relation == Relation::Unclear);
+            .is_some_and(|earlier| earlier.photo.purged && earlier.relation == Relation::Unclear);
         let is_in_doubt = may_be_purged && !self.policy.rights.restores_purged;
         if is_in_doubt {
             file.described.doubt_visibility();
         }
-        Ok((earlier, is_copy_of_hidden && !is_version || is_in_doubt))
+        let must_hide = is_copy_of_hidden && !is_version || is_in_doubt;
+        Ok((earlier, must_hide))
     }
 
+    /// Looks for the replaced file: among the earlier uploads of a phone, or else by the file's path. `same_picture`
+    /// are the other files with its picture data.
     async fn look_for_earlier(
         &mut self,
         file: &mut Prepared,
         same_picture: &[FileHash],
-    ) -> Result<Option<Earlier>> {
+    ) -> Result<Option<EarlierFile>> {
         if self.policy.origin.sender().is_some() {
             let (here, origin, file) = (
                 self.ingest.clone(),
@@ -123,6 +118,7 @@ impl Admission {
         };
         let (key, _) = self.paths.queue_source(&self.ingest, file.id, source)?;
         let source = source.clone();
+        // This is the usual case, an unknown picture at an unknown path, and it needs no further read of the catalogue.
         if same_picture.is_empty() && versions::at_path(&self.ingest, &key)?.is_empty() {
             return Ok(None);
         }
@@ -130,14 +126,14 @@ impl Admission {
         let file = file.clone();
         let is_automatic = self.policy.is_automatic();
         let find = move |view: &View| {
-            let arrived = Arrived {
+            let arrived = ArrivedFile {
                 file: NewFile::of(&file),
                 source: &source,
                 key,
                 folder: &file.folder,
                 is_automatic,
             };
-            versions::earlier(&here, view, &arrived)
+            versions::find_replaced(&here, view, &arrived)
         };
         self.ingest.read(find).await
     }
@@ -146,7 +142,7 @@ impl Admission {
     pub(super) fn decide_inheritance(
         &self,
         record: &PhotoAdded,
-        earlier: &Earlier,
+        earlier: &EarlierFile,
         source: Option<&SourceFile>,
     ) -> Result<Inheritance> {
         let photo = &earlier.photo;
@@ -185,7 +181,7 @@ impl Admission {
         &mut self,
         inheritance: Inheritance,
         record: &mut PhotoAdded,
-        earlier: &Earlier,
+        earlier: &EarlierFile,
         source: Option<&SourceFile>,
     ) -> Result<Option<LibraryEdit>> {
         let photo = &earlier.photo;
@@ -222,15 +218,19 @@ impl Admission {
     fn make_version(
         &mut self,
         record: &mut PhotoAdded,
-        earlier: &Earlier,
+        earlier: &EarlierFile,
         values: FileValues,
         source: Option<&SourceFile>,
     ) -> Result<()> {
         let photo = &earlier.photo;
+        debug_assert!(
+            earlier.is_same_shot() && earlier.may_join && !photo.purged,
+            "only the same shot may become a version, and never of a purged photo"
+        );
         let sidecar = record.sidecar.clone();
-        let mut change = self.change(earlier, record.id, version::checked(values), sidecar);
+        let mut change = self.build_change(earlier, record.id, version::checked(values), sidecar);
         if let Some(source) = source {
-            self.report(earlier, &change, source)?;
+            self.report_overruled(earlier, &change, source)?;
             // The record gets the photo's name and folder below. The move then changes them, as for any file in place.
             self.paths
                 .queue_move(&self.ingest, &photo.id, record.id, &source.path);
@@ -245,121 +245,11 @@ impl Admission {
         Ok(())
     }
 
-    /// Follows a known file that has come back to a path, or whose sidecar has changed. Takes out of `described` what
-    /// follows the file, so that it is not merged as if it were from another copy.
-    pub(super) async fn follow_known(
+    /// Builds the change from the `earlier` file to `file`, which has the values `after`. If the earlier contents are
+    /// not in the ledger yet, this also queues the edit that records them.
+    pub(super) fn build_change(
         &mut self,
-        id: FileHash,
-        mut source: SourceFile,
-        folder: &str,
-        described: &mut Described,
-    ) -> Result<()> {
-        let (key, last) = self.paths.queue_source(&self.ingest, id, &mut source)?;
-        // Kinfolio's own sidecars say nothing that the ledger does not know.
-        let is_own = described.sidecar.as_deref().is_some_and(packed::is_own);
-        let values = source
-            .values
-            .clone()
-            .filter(|_| !is_own)
-            .map(version::checked);
-        let was_here = match versions::at_path(&self.ingest, &key)?.first() {
-            Some(id) => Some(*id),
-            None => self.moved_version(id, &source.path).await?,
-        };
-        let is_replacement = was_here.is_some_and(|earlier| earlier != id);
-        if values.is_none() && !is_replacement
-            || feature_level::level(&self.ingest)? < FeatureLevel::VERSIONS
-        {
-            return Ok(());
-        }
-        let mark = values.as_ref().map_or(0, values_mark);
-        if !last.is_some_and(|last| last.id == id && last.values == mark) {
-            let here = self.ingest.clone();
-            let place = (source.clone(), folder.to_owned());
-            let look = move |view: &View| changed(&here, view, id, &place, was_here, last);
-            let Some(changed) = self.ingest.read(look).await? else {
-                return Ok(());
-            };
-            self.write_change(id, changed, &source, values.clone(), described)?;
-        }
-        if let Some(values) = &values {
-            let of_sidecars = source.sidecars.iter().filter_map(|one| one.values.as_ref());
-            of_sidecars
-                .chain([values])
-                .for_each(|values| leave_out(described, values));
-        }
-        if !described.albums.is_empty() {
-            let albums = Described {
-                albums: std::mem::take(&mut described.albums),
-                ..Described::default()
-            };
-            let change = change_of(
-                &self.ingest,
-                self.policy.restrict_albums(&self.ingest, albums)?,
-            );
-            self.details.followed.note(id, String::new(), change, &[]);
-        }
-        Ok(())
-    }
-
-    /// The later version of a known file, if that was in place and is gone. The file has then moved and changed back.
-    async fn moved_version(&mut self, id: FileHash, path: &Path) -> Result<Option<FileHash>> {
-        let latest = self.ingest.projection().view().versions(&id)?.pop();
-        let Some(latest) = latest.filter(|latest| *latest != id) else {
-            return Ok(None);
-        };
-        let here = self.ingest.clone();
-        let is_gone = self
-            .ingest
-            .tasks()
-            .blocking(move || versions::is_gone(&here, &latest));
-        if !is_gone.await? {
-            return Ok(None);
-        }
-        self.paths.queue_move(&self.ingest, &latest, id, path);
-        Ok(Some(latest))
-    }
-
-    fn write_change(
-        &mut self,
-        id: FileHash,
-        changed: Changed,
-        source: &SourceFile,
-        values: Option<FileValues>,
-        described: &mut Described,
-    ) -> Result<()> {
-        let earlier = &changed.earlier;
-        let own = changed.replacement.as_ref().map(|all| all.values.clone());
-        let (Some(mut values), Some(before)) = (values.or(own), &earlier.contents) else {
-            return Ok(());
-        };
-        if changed.is_second_copy {
-            values = version::checked(values.or(&before.values));
-        }
-        let sidecar = described.sidecar.as_deref().unwrap_or_default().to_vec();
-        let change = self.change(earlier, id, values, sidecar);
-        let has_difference = change.difference() != PhotoChange::default();
-        if !has_difference && changed.replacement.is_none() {
-            return Ok(());
-        }
-        if let Some(contents) = changed.replacement {
-            // It has no effect if they are recorded.
-            let read = LibraryEdit::ContentsRead(id, Box::new(contents));
-            self.batch.attach(read.encode(), Instant::now());
-        }
-        self.report(earlier, &change, source)?;
-        self.written.completed += u64::from(has_difference);
-        described.sidecar = None;
-        let edit = LibraryEdit::FileChanged(Box::new(change));
-        self.batch
-            .attach(edit.encode_on(edit_context()), Instant::now());
-        Ok(())
-    }
-
-    /// The change from an earlier file to one with these values. The earlier contents are recorded if they are not yet.
-    fn change(
-        &mut self,
-        earlier: &Earlier,
+        earlier: &EarlierFile,
         file: FileHash,
         mut after: FileValues,
         sidecar: Vec<u8>,
@@ -397,10 +287,10 @@ impl Admission {
         }
     }
 
-    /// Tells the receipt which values of the file do not count.
-    fn report(
+    /// Adds the file's new values that do not count to the receipt.
+    pub(super) fn report_overruled(
         &mut self,
-        earlier: &Earlier,
+        earlier: &EarlierFile,
         change: &FileChange,
         source: &SourceFile,
     ) -> Result<()> {
@@ -414,129 +304,38 @@ impl Admission {
     }
 }
 
-/// What a known file has changed from. `was_here` is the original that was at its path, and `last` what is noted of it.
-fn changed(
-    ingest: &Ingest,
-    view: &View,
-    id: FileHash,
-    (source, folder): &(SourceFile, String),
-    was_here: Option<FileHash>,
-    last: Option<Source>,
-) -> Result<Option<Changed>> {
-    let (Some(mut file), Some(was)) = (view.photo(&id)?, view.photo(&was_here.unwrap_or(id))?)
-    else {
-        return Ok(None);
-    };
-    let changed_ns = source
-        .sidecars
-        .iter()
-        .map(|one| one.state.modified_ns)
-        .max();
-    if was_here.is_none() && !versions::is_at_home(ingest, &file, source, folder, changed_ns)? {
-        return Ok(None);
-    }
-    let is_replacement = was.id != id;
-    if is_replacement {
-        // A copy of the folder may only be catching up. And a file takes no photo out of the trash.
-        let is_news = if was.current() == file.current() {
-            versions::is_latest(&was)
-        } else {
-            was.trashed == file.trashed
-        };
-        if !is_news
-            || was.purged
-            || was.current() != file.current() && !may_join(view, &was, &file)?
-        {
-            return Ok(None);
-        }
-        file.metadata.contents = contents::of(ingest, view, &file)?;
-    }
-    let content = Content::new(file.size, &file.metadata);
-    let mut earlier = Earlier::at_a_glance(ingest, view, was, NewFile { id, content }, None)?;
-    if !is_replacement {
-        earlier.relation = Relation::Version;
-    } else if earlier.relation != Relation::Version {
-        // A program has taken an edit back, or has made it again.
-        let edit = view.edit_between(&earlier.photo.id, &id)?;
-        let Some(edit) = edit.filter(|_| earlier.photo.current() == file.current()) else {
-            return Ok(None);
-        };
-        earlier.relation = Relation::Edited(edit);
-    }
-    if earlier.contents.is_none() {
-        return Ok(None);
-    }
-    let is_second_copy = match last {
-        Some(last) => !versions::has_had_values(view, &earlier, last.values)?,
-        None => false,
-    };
-    Ok(Some(Changed {
-        earlier,
-        replacement: file.metadata.contents.filter(|_| is_replacement),
-        is_second_copy,
-    }))
-}
-
-/// Whether two photos can become one without losing what a person has written. Joining cannot be held or undone, so
-/// photos that a link may show stay two.
-fn may_join(view: &View, one: &PhotoFile, other: &PhotoFile) -> Result<bool> {
-    let is_shared = may_be_shared(view, one)? || may_be_shared(view, other)?;
-    let has_own_text = |photo: &PhotoFile| -> Result<bool> {
-        Ok(Past::of(view, &photo.id)?
-            .was_set_by_hand(|by| by.caption.is_some() || by.title.is_some()))
-    };
-    let are_texts_equal = (&one.caption, &one.title) == (&other.caption, &other.title);
-    Ok(!is_shared && (are_texts_equal || !has_own_text(other)?))
-}
-
-/// The new values of a file that do not count, because a person has set others.
-fn overruled(past: &Past, earlier: &Earlier, told: PhotoChange) -> Vec<Message> {
+/// A message for each new value of a file that does not count, because a person has set another value.
+fn overruled(past: &Past, earlier: &EarlierFile, incoming: PhotoChange) -> Vec<Message> {
     let photo = &earlier.photo;
     let mut differing = Vec::new();
     let is_other = |text: &String, shown: &String| !text.is_empty() && text != shown;
-    if let Some(caption) = told.caption.filter(|text| is_other(text, &photo.caption))
+    if let Some(caption) = incoming
+        .caption
+        .filter(|text| is_other(text, &photo.caption))
         && past.was_set_by_hand(|by| by.caption.is_some())
     {
         differing.push(messages::CAPTION_DIFFERS.with("told", caption));
     }
-    if let Some(title) = told.title.filter(|text| is_other(text, &photo.title))
+    if let Some(title) = incoming.title.filter(|text| is_other(text, &photo.title))
         && past.was_set_by_hand(|by| by.title.is_some())
     {
         differing.push(messages::TITLE_DIFFERS.with("told", title));
     }
-    if let Some(rating) = told.rating.filter(|rating| *rating != photo.rating)
+    if let Some(rating) = incoming.rating.filter(|rating| *rating != photo.rating)
         && past.was_set_by_hand(|by| by.rating.is_some())
     {
         differing.push(messages::RATING_DIFFERS.with("told", rating));
     }
-    if let Some(at) = told.taken_at.filter(|at| *at != photo.taken_at)
+    if let Some(at) = incoming.taken_at.filter(|at| *at != photo.taken_at)
         && past.was_set_by_hand(|by| by.taken_at.is_some())
     {
         differing.push(messages::DATE_DIFFERS.with("told", at));
     }
-    if let Some(at) = told.position.flatten()
+    if let Some(at) = incoming.position.flatten()
         && past.was_set_by_hand(|by| by.position.is_some())
     {
         let place = format!("{:.5}, {:.5}", at.lat, at.lon);
         differing.push(messages::PLACE_DIFFERS.with("told", place));
     }
     differing
-}
-
-/// Takes the values of a file and its sidecar out of all that describes it.
-fn leave_out(described: &mut Described, values: &FileValues) {
-    described.tags.retain(|tag| !values.tags.contains(tag));
-    described
-        .people
-        .retain(|name| !values.people.contains(name));
-    described.caption.take_if(|text| *text == values.caption);
-    described.title.take_if(|text| *text == values.title);
-    described.rating.take_if(|rating| *rating == values.rating);
-    described.favorite &= !values.favorite;
-    described
-        .taken
-        .take_if(|taken| Some(taken.at) == values.taken);
-    described
-        .position
-        .take_if(|at| Some(*at) == values.position);
 }

@@ -1,7 +1,12 @@
 //! Decides whether a file is a duplicate, and what a duplicate adds to its photo.
 //!
-//! The pipeline asks a [`Finder`] as soon as it has a file's hash, and reads only new files completely. Another import
-//! can record the same bytes meanwhile, so [`Admission::claim`] asks again before a record is written.
+//! The same bytes get only one record. The pipeline asks a [`DuplicateFinder`] as soon as it has a file's hash, and
+//! reads only new files completely. That answer can become outdated, as when a phone uploads a photo while its card is
+//! being imported. So [`Admission::claim`] takes the sole right to add the hash, and asks the catalogue again before a
+//! record is queued.
+//!
+//! The finder also tells the pipeline which new files to refuse: damaged forms of known files, and changed copies of
+//! purged photos that background work has found.
 
 use std::collections::{HashMap, HashSet};
 use std::path::Path;
@@ -19,26 +24,26 @@ use crate::Ingest;
 use crate::delivered::is_import_undone;
 use crate::filling_gaps::change_of;
 use crate::origin::Rights;
-use crate::versions::{self, Earlier, NewFile};
+use crate::versions::{self, EarlierFile, NewFile};
 use crate::{damaged_files, same_picture};
 
-/// Finds the duplicates for one run of the pipeline.
-pub(super) struct Finder {
+/// Answers the pipeline's questions about what the library already has, for one run of the pipeline.
+pub(super) struct DuplicateFinder {
     ingest: Ingest,
     rights: Rights,
-    /// Originals that occurred first in this run; 32 bytes for each new photo.
+    /// The new originals that a file of this run brings. A second file with the same bytes is a duplicate of the first.
     reserved: Mutex<HashSet<FileHash>>,
-    /// New versions of photos that were deleted for good.
+    /// The files of this run that were refused as new versions of purged photos.
     refused: Mutex<HashSet<FileHash>>,
-    /// By name, the photos that were deleted for good before their pictures were recorded.
-    purged_early: OnceLock<HashMap<String, Vec<FileHash>>>,
-    /// Whether a worker has found the files, so that nobody has asked for copies of those in place.
+    /// Caches [`purged_without_contents`].
+    purged_without_contents: OnceLock<HashMap<String, Vec<FileHash>>>,
+    /// Whether background work has found the files, and not a person.
     is_automatic: bool,
-    /// Whether its files can take the place of known ones.
+    /// Whether the files can replace known files at the same paths.
     follows_files: bool,
 }
 
-impl Duplicates for Finder {
+impl Duplicates for DuplicateFinder {
     fn presence(&self, id: &FileHash) -> Presence {
         let presence = in_catalogue(&self.ingest.projection().view(), id, self.rights);
         // If the catalogue fails here, the error is reported when the record is written.
@@ -56,12 +61,13 @@ impl Duplicates for Finder {
     fn drawn_like(&self, picture: &Picture) -> Option<(FileHash, Drawing)> {
         let view = self.ingest.projection().view();
         let ids = view.with_picture(picture.hash).ok()?.into_iter();
+        // The previews of a photo can be reused if they were drawn without a warning, and a purge has not deleted them.
         let mut photos = ids.filter_map(|id| view.photo(&id).ok()?);
         let photo = photos.find(|photo| {
             let known = &photo.metadata;
             known
                 .picture()
-                .is_some_and(|one| one.is_drawn_like(picture))
+                .is_some_and(|known_picture| known_picture.is_drawn_like(picture))
                 && !known.thumbhash.is_empty()
                 && known.warnings.is_empty()
                 && !photo.purged
@@ -80,15 +86,15 @@ impl Duplicates for Finder {
         let is_heic = path.extension().is_some_and(|ending| {
             ["heic", "heif", "hif"]
                 .iter()
-                .any(|one| ending.eq_ignore_ascii_case(one))
+                .any(|heic| ending.eq_ignore_ascii_case(heic))
         });
-        // Only those are drawn later, and an import of other files must not pay for the question.
+        // Only the previews of HEIC files can be postponed, so other files need not pay for the lookup.
         is_heic
             && self.follows_files
             && versions::at_path(&self.ingest, &key_of(path)).is_ok_and(|ids| !ids.is_empty())
     }
 
-    // If the catalogue fails here, the error is reported when the record is written.
+    // A catalogue error is ignored here. It is reported when the record is written.
     fn refusal(&self, file: &Prepared) -> Option<Refusal> {
         if self.follows_files && self.note_damage(file).unwrap_or(false) {
             let is_asked_for = !self.is_automatic;
@@ -102,20 +108,23 @@ impl Duplicates for Finder {
 
     fn stays_in_place(&self, path: &Path, id: Option<&FileHash>) -> bool {
         let in_place = &self.ingest.stores().in_place;
+        // Nobody has asked background work to copy files that are in place, so they and their new versions stay there.
         self.is_automatic
             && in_place.listed_folder(path).is_some()
             && id.is_none_or(|id| in_place.contains(id) || in_place.at(path).is_some())
     }
 }
 
-impl Finder {
-    /// Reports a new file if it is the one that was at its path, with damage. Returns whether it is.
+impl DuplicateFinder {
+    /// Returns whether a new file is a damaged form of the file that was at its path. If so, this also adds the file to
+    /// the list of damaged files.
     fn note_damage(&self, file: &Prepared) -> Result<bool> {
         let Some(path) = file.source.as_ref().map(|source| source.path.as_path()) else {
             return Ok(false);
         };
         let ingest = &self.ingest;
         let Some(&id) = versions::at_path(ingest, &key_of(path))?.first() else {
+            // The path is unknown, but ransomware may have made `IMG_1.JPG.locked` out of a known `IMG_1.JPG`.
             let is_no_photo = file.metadata.kind == Kind::File;
             return Ok(is_no_photo && damaged_files::note_if_was_photo(ingest, path)?);
         };
@@ -126,7 +135,8 @@ impl Finder {
         else {
             return Ok(false);
         };
-        let earlier = Earlier::at_a_glance(ingest, &view, photo, NewFile::of(file), Some(path))?;
+        let earlier =
+            EarlierFile::without_previews(ingest, &view, photo, NewFile::of(file), Some(path))?;
         let picture = file.metadata.picture().map(|picture| picture.hash.0);
         let has_other_picture = earlier.relation != Relation::Version
             && picture
@@ -135,8 +145,10 @@ impl Finder {
                     .metadata
                     .picture()
                     .map(|picture| picture.hash.0);
+        // Only picture data that differs from the good original may be remembered as damaged.
         let picture = picture.filter(|_| has_other_picture);
-        // New stars in a file that has rotted give it another length, and do not repair it.
+        // If a program writes stars into a damaged file, the file gets another length and looks like an edit. The hash
+        // of its picture data still gives it away.
         let is_damage = earlier.relation == Relation::Damage
             || picture.is_some_and(|hash| {
                 damaged_files::read(ingest, |list| list.pictures.contains(&hash))
@@ -147,23 +159,24 @@ impl Finder {
         Ok(is_damage)
     }
 
-    /// Whether a new file has the picture of a photo that was deleted for good.
+    /// Whether a new file is the same shot as a purged photo, and has no part that the purged photo lacked.
     fn is_of_purged(&self, file: &Prepared) -> Result<bool> {
         let ingest = &self.ingest;
         let view = ingest.projection().view();
         let mut candidates = view.photos(&versions::at_path(ingest, &key_of(&file.path))?)?;
         let same_picture =
             view.photos(&versions::with_picture_of(&view, file.id, &file.metadata)?)?;
-        // It may be a version of the photo that was kept when a copy was deleted.
+        // If a photo with this picture still exists, people have purged only a copy. The new file may then be a version
+        // of the photo that they kept.
         if same_picture.iter().all(|photo| photo.purged) {
             let is_copy = |photo: &PhotoFile| versions::is_copy(photo, &file.metadata);
             candidates.extend(same_picture.into_iter().filter(is_copy));
             let early = self
-                .purged_early
-                .get_or_init(|| purged_early(&view).unwrap_or_default());
+                .purged_without_contents
+                .get_or_init(|| purged_without_contents(&view).unwrap_or_default());
             candidates.extend(view.photos(early.get(&file.name).map_or(&[], Vec::as_slice))?);
         }
-        let pixels = |one: &Metadata| u64::from(one.width) * u64::from(one.height);
+        let pixels = |metadata: &Metadata| u64::from(metadata.width) * u64::from(metadata.height);
         candidates.retain(|photo| photo.purged && same_picture::has_all_of(photo, &file.metadata));
         for photo in candidates {
             let looks_the_same = photo.metadata.looks_exactly_like(&file.metadata);
@@ -171,7 +184,8 @@ impl Finder {
             let is_old_record = photo.metadata.picture().is_none()
                 && photo.metadata.taken.at == file.metadata.taken.at
                 && pixels(&photo.metadata) == pixels(&file.metadata);
-            let earlier = Earlier::at_a_glance(ingest, &view, photo, NewFile::of(file), None)?;
+            let earlier =
+                EarlierFile::without_previews(ingest, &view, photo, NewFile::of(file), None)?;
             if earlier.is_same_shot()
                 || earlier.relation == Relation::Unclear && (looks_the_same || is_old_record)
             {
@@ -182,7 +196,8 @@ impl Finder {
     }
 }
 
-fn purged_early(view: &View) -> Result<HashMap<String, Vec<FileHash>>> {
+/// The purged photos whose records have no hash of their picture data, by file name. Only the name can find them.
+fn purged_without_contents(view: &View) -> Result<HashMap<String, Vec<FileHash>>> {
     let mut by_name = HashMap::<_, Vec<_>>::new();
     for id in view.purged_since(None)? {
         if let Some(photo) = view
@@ -195,7 +210,7 @@ fn purged_early(view: &View) -> Result<HashMap<String, Vec<FileHash>>> {
     Ok(by_name)
 }
 
-/// Whether the catalogue has an original. One that was deleted for good is new again only if a person brings it.
+/// Whether the catalogue has an original. A purged original is new again only for an origin that may restore it.
 fn in_catalogue(view: &View, id: &FileHash, rights: Rights) -> Result<Presence> {
     if view.contains_unpurged(id)? {
         Ok(Presence::Recorded)
@@ -206,49 +221,52 @@ fn in_catalogue(view: &View, id: &FileHash, rights: Rights) -> Result<Presence> 
     }
 }
 
-/// The photo of a file that came again.
+/// The state of the photo whose bytes have arrived again.
 pub(crate) struct Duplicate {
-    /// Whether it is in the trash. It stays there.
+    /// Whether the caller is told that the photo is in the trash. The duplicate does not take it out.
     pub(crate) trashed: bool,
-    /// Whether no device was known to hold its original any more.
+    /// Whether no device was known to hold the photo's original any more.
     pub(crate) returned: bool,
-    /// Whether its record waits for a majority.
+    /// Whether the photo's record waits for a majority.
     pub(crate) is_pending: bool,
-    /// Whether its previews still have to be drawn.
+    /// Whether the photo's previews still have to be drawn.
     pub(crate) is_undrawn: bool,
-    /// Whether it has come from another source before.
+    /// Whether another source has added the photo. See [`crate::delivered`].
     is_further_source: bool,
-    /// Whether what the file says may change it.
+    /// Whether the details in the file may change the photo.
     may_change: bool,
 }
 
 impl Admission {
-    /// Each run of the pipeline needs its own, because an interrupted run has not recorded all that it has reserved.
-    pub(super) fn finder(&self) -> Finder {
-        Finder {
+    /// Creates a finder. Each run of the pipeline needs a new one, because an interrupted run has reserved originals
+    /// that it has not recorded.
+    pub(super) fn finder(&self) -> DuplicateFinder {
+        DuplicateFinder {
             ingest: self.ingest.clone(),
             rights: self.policy.rights,
             reserved: Mutex::default(),
             refused: Mutex::default(),
-            purged_early: OnceLock::new(),
+            purged_without_contents: OnceLock::new(),
             is_automatic: self.policy.is_automatic(),
             follows_files: self.policy.origin.sees_hidden(),
         }
     }
 
-    /// Whether these bytes must not even be stored.
+    /// Whether these bytes belong to a purged photo that this origin may not restore. They must not even be stored.
     pub(crate) fn refuses(&self, id: &FileHash) -> bool {
         self.finder().presence(id) == Presence::Refused
     }
 
-    /// Waits until nobody else adds this original, and takes the right to add it. `None` if it has a record by then.
+    /// Waits until no other task adds this original, and takes the right to add it. Returns `None` if the original has
+    /// a record by then.
     pub(super) async fn claim<'a>(
         &mut self,
         ingest: &'a Ingest,
         id: FileHash,
     ) -> Result<Option<Claim<'a>>> {
         while !ingest.stores().claims.take(id) {
-            // Our own claims are released first, so that two imports cannot deadlock.
+            // Writing the batch releases this admission's own claims. Otherwise two imports could each wait for a claim
+            // that the other one holds.
             self.write_records().await?;
             ingest.stores().claims.wait(id).await;
         }
@@ -260,7 +278,8 @@ impl Admission {
         Ok((presence != Presence::Recorded).then_some(claim))
     }
 
-    /// Notes what a file adds to the photo that has its bytes.
+    /// Admits a file whose bytes the library has: queues its path, its folder, and the details that it adds to the
+    /// photo.
     pub(super) async fn admit_duplicate(&mut self, file: KnownFile) -> Result<Verdict> {
         let KnownFile {
             id,
@@ -297,6 +316,7 @@ impl Admission {
             Ok(Duplicate {
                 is_further_source,
                 may_change: rights.has_labels && origin.may_change(view, &id)?,
+                // A photo that an undone import has trashed comes back when a further source delivers it.
                 trashed: photo.is_some_and(|photo| photo.trashed)
                     && origin.may_know(view, &id)?
                     && !(is_further_source && is_import_undone(view, &id)?),
@@ -327,14 +347,14 @@ impl Admission {
         if (duplicate.returned || repaired || was_in_place)
             && self.ingest.stores().originals.holds(&id)
         {
-            // The check records that this device holds it.
+            // The ledger may not know that this device has a copy now. The check of suspect copies records that.
             self.ingest.copies().suspects.here(id);
         }
         Ok(Verdict::Duplicate(duplicate))
     }
 }
 
-/// The claim on an original while it is looked at. Released when dropped.
+/// The sole right to add an original, until its record is in the batch. Dropping the claim releases it.
 pub(super) struct Claim<'a> {
     ingest: &'a Ingest,
     id: FileHash,

@@ -121,6 +121,10 @@ impl Admission {
     /// Carries out a plan: adds the record and its removal to the batch, and queues the details that the record lacks.
     fn queue_record(&mut self, plan: RecordPlan) {
         let id = plan.record.id;
+        debug_assert!(
+            !self.batch.ids().contains(&id),
+            "the claim lets an original into the batch only once"
+        );
         let is_version = plan.record.change.is_some();
         if is_version {
             // The flags and albums in the record of a version do not apply to its photo, so they need their own edit.

@@ -12,8 +12,8 @@ use kinfolio_core::stores::in_place::{Move, PathKey, key_of};
 use kinfolio_ingest_pipeline::SourceFile;
 use kinfolio_stores::FileInPlace;
 
-use crate::sidecars::Said;
-use crate::sources::{Source, sidecar_mark, values_mark};
+use crate::sidecars::SidecarValues;
+use crate::sources::{Source, sidecar_fingerprint, values_fingerprint};
 use crate::{Ingest, damaged_files, sidecars, versions};
 
 /// The entries for this device's lists of paths that are not saved yet.
@@ -28,7 +28,7 @@ pub(super) struct UnsavedPaths {
     /// Which original is at each imported path.
     sources: Vec<(PathBuf, Source)>,
     /// The values in each sidecar, for the files that have two sidecars.
-    sidecars: Vec<(PathKey, Said)>,
+    sidecars: Vec<(PathKey, SidecarValues)>,
 }
 
 impl UnsavedPaths {
@@ -104,8 +104,8 @@ impl UnsavedPaths {
         let values = file.values.clone().map(version::checked);
         let now = Source {
             id,
-            sidecar: sidecar_mark(file.sidecars.iter().map(|sidecar| sidecar.state)),
-            values: values.as_ref().map_or(0, values_mark),
+            sidecar: sidecar_fingerprint(file.sidecars.iter().map(|sidecar| sidecar.state)),
+            values: values.as_ref().map_or(0, values_fingerprint),
         };
         if last != Some(now) {
             self.sources.push((file.path.clone(), now));

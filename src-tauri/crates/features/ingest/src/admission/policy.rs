@@ -110,7 +110,7 @@ impl Policy {
         ingest: &Ingest,
         mut described: Described,
     ) -> Result<Described> {
-        let albums = record::united(LabelKind::Albums, &[], &described.albums);
+        let albums = record::merge_labels(LabelKind::Albums, &[], &described.albums);
         let view = ingest.projection().view();
         described.albums = self.origin.allowed_albums(&view, albums)?;
         if self.origin.uploader().is_some() {

@@ -1,4 +1,12 @@
-//! When and in which order the edits about admitted files are written.
+//! Decides when and in which order an admission writes what it has queued.
+//!
+//! The process can die between any two steps, so the order is:
+//!
+//! 1. The paths of files in place are saved, because a record must not name an original that this device cannot find.
+//! 2. The records are sent to the ledger.
+//! 3. The list of imported paths is saved. If it came before the records, a changed file would count as handled after a
+//!    crash, and its change would never be recorded.
+//! 4. Details, folders and album settings are sent. They apply only to photos that have a record.
 
 use std::collections::BTreeMap;
 
@@ -12,15 +20,15 @@ use tokio::time::Instant;
 
 use super::Admission;
 use crate::arrangements::Arrangements;
-use crate::filling_gaps::{MetadataMerger, together};
+use crate::filling_gaps::{MetadataMerger, split_into_groups};
 use crate::folders::Folders;
 use crate::messages;
 use crate::shared_labels::missing_labels;
 
-/// Most files in place that wait to be written. Those of new photos go with their batch long before.
+/// The most files in place that wait to be saved. Only duplicates reach this, because a batch of new photos is smaller.
 const IN_PLACE_MAX: usize = 256;
 
-/// Most paths that wait to be noted. An import that is resumed notes them again.
+/// The most imported paths that wait to be saved. If a crash loses them, the resumed import queues them again.
 const SOURCES_MAX: usize = 4096;
 
 /// What the admitted files add to photos that have a record, or will have one once the batch is written.
@@ -65,8 +73,10 @@ impl Admission {
         Ok(())
     }
 
-    /// Writes all edits, and shares labels among the files of each new photo. A `note` about the files is written with
-    /// their records, or last if there are none.
+    /// Writes all that is queued, and shares labels among the files of each new photo.
+    ///
+    /// `note` is an edit about the files, such as which phone has sent them. It is written with their records, or last
+    /// if there are none.
     pub(crate) async fn finish(&mut self, mut note: Option<Bytes>) -> Result<()> {
         if let Some(note) = note.take_if(|_| !self.batch.ids().is_empty()) {
             self.batch.attach(note, Instant::now());
@@ -83,7 +93,7 @@ impl Admission {
             self.details.merger.note(id, String::new(), change, &[]);
         }
         self.write_merged().await?;
-        // A duplicate can be reported before the first copy has its record, so these come last.
+        // A duplicate can be admitted before the first copy of its bytes has a record, so the folders come last.
         let folders = std::mem::take(&mut self.details.folders);
         let edits = self.ingest.read(move |view| folders.edits(view)).await?;
         if !edits.is_empty()
@@ -91,7 +101,7 @@ impl Admission {
                 .await
                 .is_ok()
         {
-            for edits in together(edits) {
+            for edits in split_into_groups(edits) {
                 self.send(edits).await?;
             }
         }
@@ -104,9 +114,9 @@ impl Admission {
         Ok(())
     }
 
-    /// Writes the records of new photos. Afterwards the catalogue shows them.
+    /// Sends the batch and releases its claims. Afterwards the catalogue shows the new photos.
     pub(super) async fn write_records(&mut self) -> Result<()> {
-        // They stay in the batch meanwhile, so that their claims are released if the caller leaves.
+        // The ids stay in the batch during the wait, so that `Drop` releases their claims if this future is cancelled.
         let mut edits = self.batch.payloads().to_vec();
         edits.extend(self.paths.save_in_place(&self.ingest).await?);
         if edits.is_empty() {
@@ -118,16 +128,20 @@ impl Admission {
         sent.map(|()| self.written.added.extend(ids))
     }
 
-    /// Notes what is at the paths of the files. That follows their edits, so that no change is taken for recorded.
+    /// Sends the batch, and then saves what is at the imported paths.
     async fn write_sources(&mut self) -> Result<()> {
         if !self.paths.has_sources() {
             return Ok(());
         }
         self.write_records().await?;
+        debug_assert!(
+            self.batch.payloads().is_empty(),
+            "a path must not be saved before the edits about its file"
+        );
         self.paths.save_sources(&self.ingest).await
     }
 
-    /// Writes what files say about existing photos, including photos that were added just now.
+    /// Sends the batch, and then the deliveries and details for existing photos, including those that were just added.
     async fn write_merged(&mut self) -> Result<()> {
         self.write_records().await?;
         crate::delivered::record(
@@ -146,6 +160,8 @@ impl Admission {
         self.write_details(merger, &self.policy.gate_cause()).await
     }
 
+    /// Sends all details in `merger`. Each pass takes one entry for each photo, so that a contradicting entry is
+    /// compared with the result of the pass before.
     async fn write_details(&mut self, mut merger: MetadataMerger, cause: &Cause) -> Result<()> {
         while !merger.is_empty() {
             let waiting = merger.take();
@@ -154,7 +170,7 @@ impl Admission {
                 .ingest
                 .read(move |view| waiting.edits(view, context))
                 .await?;
-            for edits in together(merged.edits) {
+            for edits in split_into_groups(merged.edits) {
                 self.send_for(cause, edits).await?;
             }
             self.written.completed += merged.completed;
@@ -167,21 +183,25 @@ impl Admission {
         self.send_for(&self.policy.gate_cause(), edits).await
     }
 
-    /// The receipt names each photo of which the gate has held a change.
+    /// Sends edits through the gate. Each photo of which the gate has held a change is added to the receipt.
     async fn send_for(&mut self, cause: &Cause, edits: Vec<Bytes>) -> Result<()> {
         let (sent, held) = send_for(&self.ingest, cause, edits).await?;
         self.written.last = Some(sent);
         let view = self.ingest.projection().view();
-        for (id, kind) in BTreeMap::from_iter(held.iter().map(|one| (one.photo, one.kind))) {
+        for (id, kind) in
+            BTreeMap::from_iter(held.iter().map(|exposure| (exposure.photo, exposure.kind)))
+        {
             let Some(photo) = view.photo(&id)? else {
                 continue;
             };
-            let said = if kind == Kind::Returns && photo.hidden {
+            let message = if kind == Kind::Returns && photo.hidden {
                 messages::RETURNS_HIDDEN
             } else {
                 messages::HELD
             };
-            self.written.differing.push((photo.name, vec![said.into()]));
+            self.written
+                .differing
+                .push((photo.name, vec![message.into()]));
         }
         Ok(())
     }

@@ -1,5 +1,8 @@
-//! Imports archives that a browser uploads. They wait in a temporary folder until all have arrived, because one part of
-//! an export describes the photos of the others. Such an import does not continue after a restart.
+//! Imports the ZIP files that a browser uploads.
+//!
+//! The archives wait in a temporary folder until all have arrived, because one part of an export such as a Google
+//! Takeout describes the photos in the other parts. Such an import has no journal, so it does not continue after a
+//! restart.
 
 use std::io;
 use std::path::PathBuf;
@@ -16,7 +19,7 @@ use kinfolio_formats::names;
 use tokio::fs::{self, File};
 use tokio::io::AsyncWriteExt;
 
-use super::{Job, Plan, SourceSnapshot, begin, found};
+use super::{Job, Plan, SourceSnapshot, begin, find};
 use crate::Ingest;
 use crate::error::IngestError;
 use crate::origin::Origin;
@@ -25,7 +28,7 @@ use crate::upload::space;
 /// The free space is measured again after this many bytes.
 const STEP_BYTES: u64 = 16 << 20;
 
-/// The archives of one upload. Dropping it deletes them.
+/// The archives of one upload. Dropping this value deletes them.
 #[derive(Debug)]
 pub struct UploadedArchives {
     id: ImportId,
@@ -34,7 +37,7 @@ pub struct UploadedArchives {
 }
 
 impl UploadedArchives {
-    /// Begins without any.
+    /// Creates an empty set of archives.
     pub fn new(ingest: &Ingest) -> Self {
         let id = ImportId(random());
         Self {
@@ -63,7 +66,7 @@ impl UploadedArchives {
                 reason: "it must end with .zip, and have at most 255 bytes",
             });
         }
-        // Two can have the same name.
+        // Each archive gets a numbered folder, because two archives can have the same name.
         let folder = self.folder.join(self.paths.len().to_string());
         fs::create_dir_all(&folder).await.doing("create", &folder)?;
         let path = folder.join(name);
@@ -81,6 +84,7 @@ impl UploadedArchives {
                 return Err(IngestError::UploadTooLarge { max }.into());
             }
             if size > measured {
+                // This only checks that there is room. The reservation is dropped at once.
                 space::reserve(ingest, STEP_BYTES).await?;
                 measured += STEP_BYTES;
             }
@@ -91,10 +95,10 @@ impl UploadedArchives {
         Ok(())
     }
 
-    /// Starts their import and returns immediately.
+    /// Starts the import of the archives and returns immediately. They are deleted when the import ends.
     ///
     /// # Errors
-    /// There are none.
+    /// No archive was received.
     pub fn start(self, ingest: &Ingest, origin: Origin, holds: bool) -> Result<Job> {
         if self.paths.is_empty() {
             return Err(IngestError::NothingToImport.into());
@@ -109,11 +113,11 @@ impl UploadedArchives {
             uploaded_to: Some(self.folder.clone()),
             in_place: false,
             holds,
-            seen: SourceSnapshot::default(),
+            snapshot: SourceSnapshot::default(),
             origin,
         };
         let job = begin(ingest, plan, false);
-        let entry = found(ingest, job.id)?;
+        let entry = find(ingest, job.id)?;
         ingest.tasks().spawn(async move {
             // However the import ends, the archives are not needed any more.
             let _ = entry.ended().await;
@@ -125,7 +129,7 @@ impl UploadedArchives {
 
 impl Drop for UploadedArchives {
     fn drop(&mut self) {
-        // The next start deletes what is left.
+        // If this fails, the next start deletes what is left.
         let _ = files::remove_dir_all(&self.folder);
     }
 }

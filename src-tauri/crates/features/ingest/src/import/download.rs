@@ -1,5 +1,8 @@
-//! An import whose files come from a server. It is listed, reported, cancelled and undone like any other. It has no
-//! journal, because that would have to hold the server's key.
+//! The job of an import whose files come from a server, such as Immich.
+//!
+//! The caller downloads the files and passes each to [`Download::add`], which stores it as an upload. This module only
+//! keeps the counts, so that the import is listed, reported, cancelled and undone like any other. It has no journal,
+//! because a journal would have to store the server's key.
 
 use std::io;
 
@@ -14,27 +17,28 @@ use tokio::sync::watch;
 use tokio::time::Instant;
 
 use super::journal::Plan;
-use super::run::{TELL_EVERY, event};
+use super::run::{PROGRESS_INTERVAL, event};
 use super::source_snapshot::SourceSnapshot;
 use super::{Job, JobState};
 use crate::origin::Origin;
 use crate::upload::{self, Upload};
 use crate::{Ingest, messages};
 
-/// The job of such an import.
+/// A running import from a server.
 pub struct Download {
     ingest: Ingest,
     job: watch::Sender<Job>,
     cancel: Cancel,
-    begun: Instant,
-    told: parking_lot::Mutex<Instant>,
+    started_at: Instant,
+    /// When the listener was last notified.
+    progress_sent_at: parking_lot::Mutex<Instant>,
 }
 
 impl Download {
-    /// Lists a new import. Only the PC's own user can begin one.
+    /// Lists a new import. Its files have the rights of a person, so only the PC's own user may begin one.
     pub fn begin(ingest: &Ingest) -> Self {
         let id = ImportId(random());
-        let seen = SourceSnapshot::default();
+        let snapshot = SourceSnapshot::default();
         let plan = Plan {
             id,
             paths: Vec::new(),
@@ -45,28 +49,28 @@ impl Download {
             uploaded_to: None,
             in_place: false,
             holds: false,
-            seen,
+            snapshot,
             origin: Origin::Person,
         };
         let (job, watcher) = watch::channel(Job::new(&plan));
         let cancel = Cancel::new();
-        let begun = Instant::now();
+        let started_at = Instant::now();
         ingest.state.imports.add(watcher, cancel.clone());
         Self {
             ingest: ingest.clone(),
             job,
             cancel,
-            begun,
-            told: begun.into(),
+            started_at,
+            progress_sent_at: started_at.into(),
         }
     }
 
-    /// Its status.
+    /// The import's current status.
     pub fn job(&self) -> Job {
         self.job.borrow().clone()
     }
 
-    /// Whether it was cancelled, or the library closes.
+    /// Whether the import was cancelled or the library is closing. The caller should then stop downloading.
     pub fn is_stopped(&self) -> bool {
         self.cancel.is_cancelled() || self.ingest.tasks().closing().is_cancelled()
     }
@@ -126,7 +130,7 @@ impl Download {
         Ok(())
     }
 
-    /// Ends it, with the reason if it has failed.
+    /// Ends the import. `error` is the reason if it has failed.
     pub fn end(self, error: Option<String>) {
         let state = match &error {
             Some(_) => JobState::Failed,
@@ -144,16 +148,17 @@ impl Download {
         });
     }
 
+    /// Changes the job, and notifies the listener if the import is over or [`PROGRESS_INTERVAL`] has passed.
     fn change(&self, change: impl FnOnce(&mut Job)) {
         self.job.send_modify(|job| {
-            job.seconds = self.begun.elapsed().as_secs_f64();
+            job.seconds = self.started_at.elapsed().as_secs_f64();
             change(job);
         });
         let job = self.job.borrow();
-        let mut told = self.told.lock();
-        if job.state.is_over() || told.elapsed() >= TELL_EVERY {
-            *told = Instant::now();
-            self.ingest.tell(event(&job));
+        let mut progress_sent_at = self.progress_sent_at.lock();
+        if job.state.is_over() || progress_sent_at.elapsed() >= PROGRESS_INTERVAL {
+            *progress_sent_at = Instant::now();
+            self.ingest.notify_listener(event(&job));
         }
     }
 }

@@ -1,5 +1,7 @@
-//! The journal of a running import: `imports/ID.json`. It is durable before the first file is
-//! processed, so that a killed import can be resumed.
+//! The journal of a running import: the file `imports/ID.json` with the import's [`Plan`].
+//!
+//! The journal is durable before the first file is processed, so that an import that was killed can be resumed. It
+//! records no progress: a resumed import reads all files again, and finds those that it has added to be known.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
@@ -11,10 +13,10 @@ use kinfolio_core::folder::files::StateFile;
 use serde::{Deserialize, Serialize};
 
 use super::path_text;
-use super::source_snapshot::{self, SourceSnapshot};
+use super::source_snapshot::{SourceSnapshot, StoredSnapshot};
 use crate::Origin;
 
-/// The description of an import.
+/// What an import is to do. Most fields are those of [`super::Request`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Plan {
     pub(super) id: ImportId,
@@ -23,23 +25,24 @@ pub(super) struct Plan {
     pub(super) albums: Vec<String>,
     pub(super) download: bool,
     pub(super) unpack: bool,
-    /// The temporary folder that has its files, if they were uploaded.
+    /// The temporary folder that has the import's files, if they were uploaded.
     pub(super) uploaded_to: Option<PathBuf>,
     pub(super) in_place: bool,
     pub(super) holds: bool,
     /// What was found at the paths at the start.
-    pub(super) seen: SourceSnapshot,
-    /// Who brings its files. Only a person's import of paths has a journal.
+    pub(super) snapshot: SourceSnapshot,
+    /// Who brings the files. This is not saved, because only a person's import of paths has a journal.
     pub(super) origin: Origin,
 }
 
 impl Plan {
-    /// Whether a worker has started it. It is neither reported nor undone then.
+    /// Whether background work has started the import. Such an import sends no progress and cannot be undone.
     pub(super) fn is_automatic(&self) -> bool {
         self.origin == Origin::WatchedFolder
     }
 
-    /// An escaped path for the receipt, where the temporary folder of an upload would mean nothing.
+    /// Converts an escaped path to the form for the receipt. For uploaded archives, this removes the temporary folder
+    /// and the archive's number, which would mean nothing to the user.
     pub(super) fn shown(&self, path: String) -> String {
         let folder = self
             .uploaded_to
@@ -56,7 +59,7 @@ impl Plan {
         inside.unwrap_or(path)
     }
 
-    /// Whether both describe the same import.
+    /// Whether both plans import the same paths with the same options.
     pub(super) fn is_like(&self, other: &Plan) -> bool {
         (&self.paths, &self.tags, &self.albums) == (&other.paths, &other.tags, &other.albums)
             && (self.download, self.unpack, self.in_place)
@@ -66,7 +69,7 @@ impl Plan {
 
 /// A plan in its saved form.
 #[derive(Serialize, Deserialize)]
-struct Written {
+struct StoredPlan {
     paths: Vec<String>,
     tags: Vec<String>,
     albums: Vec<String>,
@@ -79,7 +82,7 @@ struct Written {
     #[serde(default)]
     holds: bool,
     #[serde(default)]
-    seen: source_snapshot::Written,
+    seen: StoredSnapshot,
 }
 
 /// Writes `plan` to disk durably.
@@ -89,7 +92,7 @@ pub(super) fn write(folder: &Path, plan: &Plan) -> Result<()> {
         .iter()
         .map(|path| path_text::write(path))
         .collect();
-    let written = Written {
+    let stored = StoredPlan {
         paths,
         tags: plan.tags.clone(),
         albums: plan.albums.clone(),
@@ -97,9 +100,9 @@ pub(super) fn write(folder: &Path, plan: &Plan) -> Result<()> {
         unpack: plan.unpack,
         in_place: plan.in_place,
         holds: plan.holds,
-        seen: plan.seen.written(),
+        seen: plan.snapshot.to_stored(),
     };
-    StateFile::json(file(folder, plan.id)).write(&written)
+    StateFile::json(file(folder, plan.id)).write(&stored)
 }
 
 /// Deletes the plan of a finished import.
@@ -139,8 +142,8 @@ pub(super) fn read_all(folder: &Path) -> Result<Vec<Plan>> {
 
 fn read(path: &Path) -> Option<Plan> {
     let id = path.file_stem()?.to_str()?.parse().ok()?;
-    let written: Written = StateFile::json(path.to_owned()).read().ok()??;
-    let paths = written
+    let stored: StoredPlan = StateFile::json(path.to_owned()).read().ok()??;
+    let paths = stored
         .paths
         .iter()
         .map(|text| path_text::read(text))
@@ -148,14 +151,14 @@ fn read(path: &Path) -> Option<Plan> {
     Some(Plan {
         id,
         paths,
-        tags: written.tags,
-        albums: written.albums,
-        download: written.download,
-        unpack: written.unpack,
+        tags: stored.tags,
+        albums: stored.albums,
+        download: stored.download,
+        unpack: stored.unpack,
         uploaded_to: None,
-        in_place: written.in_place,
-        holds: written.holds,
-        seen: written.seen.into(),
+        in_place: stored.in_place,
+        holds: stored.holds,
+        snapshot: stored.seen.into(),
         origin: Origin::Person,
     })
 }
@@ -187,7 +190,7 @@ mod tests {
             uploaded_to: None,
             in_place: id == 2,
             holds: id == 2,
-            seen: seen.clone(),
+            snapshot: seen.clone(),
             origin: Origin::Person,
         };
         write(&folder, &plan(2)).unwrap();

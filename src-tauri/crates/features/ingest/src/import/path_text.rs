@@ -1,12 +1,14 @@
-//! Paths as text that any program can handle: unchanged if they are UTF-8, otherwise as a
-//! percent-encoded `file://` URL.
+//! Converts paths to text and back without loss, for JSON such as an import's journal.
+//!
+//! A file name need not be valid UTF-8, but a JSON string must be. So a path stays unchanged if it is UTF-8, and
+//! otherwise becomes a percent-encoded `file://` URL, such as `file:///a/%FF.jpg`.
 
 use std::path::{Path, PathBuf};
 
 use kinfolio_common::platform;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, percent_encode};
 
-/// Bytes that are encoded.
+/// The bytes that are percent-encoded.
 const RESERVED: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'/')
     .remove(b'-')
@@ -16,6 +18,7 @@ const RESERVED: &AsciiSet = &NON_ALPHANUMERIC
 
 /// Converts a path to text.
 pub fn write(path: &Path) -> String {
+    // A path that itself begins with `file://` is encoded too, or `read` would take it for a URL.
     if let Some(text) = path.to_str()
         && !text.starts_with("file://")
     {
@@ -31,6 +34,7 @@ pub fn read(text: &str) -> Option<PathBuf> {
         return Some(PathBuf::from(text));
     };
     let encoded = encoded.strip_prefix("localhost").unwrap_or(encoded);
+    // The decoder would let a `%` without two hex digits pass, so that is checked here.
     let is_code = |rest: &str| rest.get(..2).is_some_and(|code| hex::decode(code).is_ok());
     if !encoded.split('%').skip(1).all(is_code) {
         return None;

@@ -1,7 +1,10 @@
-//! A running import: takes the files that the pipeline has prepared and writes them to the ledger.
+//! Runs one import: starts the pipeline, passes each file that it has read to admission, and keeps the receipt.
 //!
-//! Only this module counts what becomes of the files. The pipeline says how many it has found, and the import fails
-//! if fewer have a result.
+//! Only this module counts what becomes of the files. The pipeline says how many files it has found, and the import
+//! fails if fewer have a result. Otherwise a file could drop out unnoticed, and the user would format the card.
+//!
+//! An import can take several runs of the pipeline, because it starts again after it has waited for a removed card
+//! (`run/waiting.rs`). The postponed previews are drawn last (`run/previews.rs`).
 
 mod previews;
 mod waiting;
@@ -28,19 +31,19 @@ use super::{Job, JobState, TRACK_NOTES_MAX, WARNED_MAX};
 use crate::admission::{Admission, Verdict, Written};
 use crate::error::IngestError;
 use crate::{Ingest, drawing, messages};
-use waiting::{Waited, needs_backup};
+use waiting::{WaitOutcome, needs_backup};
 
-/// Prepared files that may wait to be written to the ledger.
+/// The most outcomes of the pipeline that wait for admission. The pipeline pauses when the queue is full.
 const OUTCOMES_WAITING: usize = 64;
 
 /// Minimum time between progress events.
-pub(super) const TELL_EVERY: Duration = Duration::from_millis(200);
+pub(super) const PROGRESS_INTERVAL: Duration = Duration::from_millis(200);
 
-/// An event lists this many rejected files, and as many that are left out.
-const REJECTED_TOLD: usize = 100;
+/// A progress event lists at most this many rejected files, and as many files that were left out.
+const EVENT_FILES_MAX: usize = 100;
 
 /// How long the end of an import waits for the search index.
-const INDEX_PATIENCE: Duration = Duration::from_secs(5);
+const INDEX_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Runs an import to its end and publishes its progress.
 pub(super) async fn run(
@@ -50,7 +53,7 @@ pub(super) async fn run(
     cancel: Cancel,
     resumed: bool,
 ) {
-    let begun = Instant::now();
+    let started_at = Instant::now();
     let mut admission = Admission::new(&ingest, plan.id, &plan.origin);
     admission.policy.tags.clone_from(&plan.tags);
     admission.policy.albums.clone_from(&plan.albums);
@@ -66,23 +69,25 @@ pub(super) async fn run(
         undrawn: HashMap::new(),
         unread: HashSet::new(),
         has_skipped: false,
-        begun,
-        told: begun,
+        started_at,
+        progress_sent_at: started_at,
     };
     crate::takeout_parts::wait_for_index(ingest.projection()).await;
     let ended = loop {
         // An import that waits for its card does not keep the computer awake.
         let permit = ingest.power().begin(Work::Transfer);
-        let ended = import.work().await;
+        let ended = import.run_pipeline().await;
         drop(permit);
         if ingest.tasks().closing().is_cancelled() {
             // The journal is kept, so that the next process resumes the import.
             return;
         }
         let (waited, summary) = match ended {
+            // Background work does not wait for a folder. It finds the files again when the folder is back.
             _ if plan.is_automatic() => break ended,
-            Ok(summary) if !summary.cancelled => match import.gone().await {
-                gone if gone.is_empty() && import.has_skipped => (Waited::Back, summary),
+            Ok(summary) if !summary.cancelled => match import.paths_to_wait_for().await {
+                // A path that this run has skipped is back, so the import starts again at once.
+                gone if gone.is_empty() && import.has_skipped => (WaitOutcome::Back, summary),
                 gone if gone.is_empty() => break ended,
                 gone => (import.wait_for(gone).await, summary),
             },
@@ -92,9 +97,9 @@ pub(super) async fn run(
             _ => break ended,
         };
         match waited {
-            Waited::Back => import.restart(),
-            Waited::Closing => return,
-            Waited::GivenUp => {
+            WaitOutcome::Back => import.restart(),
+            WaitOutcome::Closing => return,
+            WaitOutcome::GivenUp => {
                 break Ok(Summary {
                     cancelled: true,
                     ..summary
@@ -102,7 +107,7 @@ pub(super) async fn run(
             }
         }
     };
-    // The source is not needed any more. After a crash, the missing previews are drawn in the background.
+    // The source is not needed any more. After a crash from here on, a worker draws the missing previews.
     journal::remove(&ingest.layout().imports(), plan.id);
     let ended = match ended {
         Ok(summary) if !summary.cancelled && !plan.is_automatic() => {
@@ -116,11 +121,11 @@ pub(super) async fn run(
     }
 }
 
-/// The progress of an import, without its long lists.
+/// The job as it is sent in a progress event, without its long lists.
 pub(super) fn event(job: &Job) -> Job {
     Job {
-        rejected: job.rejected.shortened(REJECTED_TOLD),
-        left_out: job.left_out.shortened(REJECTED_TOLD),
+        rejected: job.rejected.shortened(EVENT_FILES_MAX),
+        left_out: job.left_out.shortened(EVENT_FILES_MAX),
         warned: Vec::new(),
         differing: Vec::new(),
         waiting_for: job.waiting_for.clone(),
@@ -133,7 +138,7 @@ pub(super) fn event(job: &Job) -> Job {
     }
 }
 
-/// [`Job::versions`], [`Job::parts`] and [`Job::other_files`].
+/// Counts the added files that are no new photos. Returns [`Job::versions`], [`Job::parts`] and [`Job::other_files`].
 fn count_no_photos(view: &View, added: &[FileHash]) -> Result<(u64, u64, u64)> {
     let mut versions = 0;
     let mut parts = 0;
@@ -152,29 +157,31 @@ fn count_no_photos(view: &View, added: &[FileHash]) -> Result<(u64, u64, u64)> {
     Ok((versions, parts, others))
 }
 
+/// The state of a running import.
 struct Import<'a> {
     ingest: &'a Ingest,
     plan: &'a Plan,
     publisher: watch::Sender<Job>,
     cancel: Cancel,
-    /// Whether an earlier process started it, or this one had to wait before it could continue.
+    /// Whether an earlier run may have added photos: in a process that died, or before a wait for the card.
     resumed: bool,
     admission: Admission,
-    /// Photos that this run has already counted, if the import was resumed.
+    /// The files that a resumed run has met so far. A second file with the same bytes is a true duplicate.
     counted: HashSet<FileHash>,
-    /// The photos whose previews come at the end, with their escaped paths.
+    /// The photos whose previews are drawn at the end, with their escaped paths.
     undrawn: HashMap<FileHash, String>,
-    /// The escaped paths from which this run has had no file yet, although they had some before.
+    /// The escaped paths that had files at the start, and of which this run has not read any yet.
     unread: HashSet<String>,
-    /// Whether a path was gone when this run began. It may be back by the end, and has to be read then.
+    /// Whether a path was gone when this run began. The path may be back by the end, and has to be read then.
     has_skipped: bool,
-    begun: Instant,
-    told: Instant,
+    started_at: Instant,
+    /// When the last progress event was sent.
+    progress_sent_at: Instant,
 }
 
 impl Import<'_> {
-    /// Prepares files on worker threads and records them as they arrive.
-    async fn work(&mut self) -> Result<Summary> {
+    /// Runs the pipeline once on its own threads, and admits the files as they arrive.
+    async fn run_pipeline(&mut self) -> Result<Summary> {
         let (sink, mut outcomes) = mpsc::channel(OUTCOMES_WAITING);
         let pipeline = self
             .admission
@@ -187,12 +194,17 @@ impl Import<'_> {
         let cancel = self.cancel.child();
         self.unread = self
             .plan
-            .seen
+            .snapshot
             .folders()
             .map(|path| escaped_path(path))
             .collect();
         if self.resumed {
-            let gone: HashSet<_> = self.look().await.into_iter().map(|one| one.path).collect();
+            let gone: HashSet<_> = self
+                .missing_paths()
+                .await
+                .into_iter()
+                .map(|source| source.path)
+                .collect();
             paths.retain(|path| !gone.contains(path));
             self.has_skipped = !gone.is_empty();
             self.unread
@@ -202,7 +214,7 @@ impl Import<'_> {
         let threads = spawn_streaming(move || pipeline.run(paths, sink, &cancel));
         let recorded = self.record(&mut outcomes).await;
         self.count_written();
-        // Once the receiver is dropped, no worker can block on sending.
+        // Dropping the receiver frees the pipeline's threads that are blocked on a full queue, so that they can end.
         drop(outcomes);
         if recorded.is_err() {
             stop.cancel();
@@ -230,17 +242,18 @@ impl Import<'_> {
                 () = closing.cancelled() => return Err(LibraryError::Closing),
                 () = due => {}
                 outcome = outcomes.recv() => match outcome {
-                    Some(outcome) => self.take(outcome).await?,
+                    Some(outcome) => self.handle_outcome(outcome).await?,
                     None => return self.admission.finish(None).await,
                 },
             }
             self.admission.write_due(outcomes.is_empty()).await?;
             self.count_written();
-            self.tell(false);
+            self.send_progress(false);
         }
     }
 
-    async fn take(&mut self, outcome: Outcome) -> Result<()> {
+    /// Handles one outcome of the pipeline.
+    async fn handle_outcome(&mut self, outcome: Outcome) -> Result<()> {
         match outcome {
             Outcome::Read(file) => self.admit(file).await?,
             Outcome::Rejected { path, reason } => {
@@ -255,7 +268,7 @@ impl Import<'_> {
                         .push(&self.ingest.layout().scratch(), (path, reason));
                 });
             }
-            // Not counted: the file has another outcome as well.
+            // A JSON file describes an earlier photo. This is not counted, because the JSON file has its own outcome.
             Outcome::Described(file) => {
                 self.admission.admit(Candidate::Known(file)).await?;
             }
@@ -271,7 +284,7 @@ impl Import<'_> {
         Ok(())
     }
 
-    /// Counts a file by its verdict. A new one counts only when its record is written.
+    /// Admits a file, and counts it by its verdict. A new file is counted only once its record is written.
     async fn admit(&mut self, mut file: Candidate) -> Result<()> {
         let (id, path) = match &mut file {
             Candidate::New(new) => (new.id, self.plan.shown(escaped_path(&new.path))),
@@ -294,8 +307,8 @@ impl Import<'_> {
                 self.take_notes(&mut warnings);
                 self.warn(&path, &warnings);
             }
-            // The killed process had added it. In the import's result it counts as added.
-            Verdict::Duplicate(_) if is_first && self.is_mine(id).await? => {
+            // An earlier run of this import has added the file, so the receipt counts it as added.
+            Verdict::Duplicate(_) if is_first && self.is_added_by_this_import(id).await? => {
                 self.admission.written.added.push(id);
             }
             Verdict::Duplicate(photo) => self.change(|job| {
@@ -308,7 +321,7 @@ impl Import<'_> {
         Ok(())
     }
 
-    /// Brings the job up to date with what is in the ledger.
+    /// Copies the counts of what admission has written into the job.
     fn count_written(&mut self) {
         let written = &mut self.admission.written;
         let added = written.added.len();
@@ -323,6 +336,7 @@ impl Import<'_> {
         });
     }
 
+    /// Notes that the import's path that contains the file at `path` could be read.
     fn note_read(&mut self, path: &str) {
         self.unread.retain(|root| !waiting::is_below(path, root));
     }
@@ -334,9 +348,10 @@ impl Import<'_> {
         });
     }
 
-    /// What a track covers is no warning.
-    fn take_notes(&self, said: &mut Vec<Message>) {
-        for note in said.extract_if(.., |one| one.sentence() == TRACK_COVERS.0) {
+    /// Moves the messages about what a GPS track covers from `warnings` to the job's notes, because they are no
+    /// warnings.
+    fn take_notes(&self, warnings: &mut Vec<Message>) {
+        for note in warnings.extract_if(.., |warning| warning.sentence() == TRACK_COVERS.0) {
             self.change(|job| {
                 if job.notes.len() < TRACK_NOTES_MAX {
                     job.notes.push(note);
@@ -356,8 +371,8 @@ impl Import<'_> {
         }
     }
 
-    /// Whether this import added the photo before its process ended.
-    async fn is_mine(&self, id: FileHash) -> Result<bool> {
+    /// Whether the photo's record belongs to this import.
+    async fn is_added_by_this_import(&self, id: FileHash) -> Result<bool> {
         let mine = self.plan.id;
         let by = self
             .ingest
@@ -367,32 +382,35 @@ impl Import<'_> {
     }
 
     fn change(&self, change: impl FnOnce(&mut Job)) {
-        let begun = self.begun;
+        let started_at = self.started_at;
         self.publisher.send_modify(|job| {
-            job.seconds = begun.elapsed().as_secs_f64();
+            job.seconds = started_at.elapsed().as_secs_f64();
             change(job);
         });
     }
 
-    /// Publishes the progress, immediately or when the next event is due.
-    fn tell(&mut self, now: bool) {
-        if self.plan.is_automatic() || (!now && self.told.elapsed() < TELL_EVERY) {
+    /// Sends a progress event if [`PROGRESS_INTERVAL`] has passed, or in any case with `at_once`.
+    fn send_progress(&mut self, at_once: bool) {
+        if self.plan.is_automatic()
+            || (!at_once && self.progress_sent_at.elapsed() < PROGRESS_INTERVAL)
+        {
             return;
         }
-        self.told = Instant::now();
+        self.progress_sent_at = Instant::now();
         let event = event(&self.publisher.borrow());
         if event.state.is_over() || event.is_waiting() {
+            // The worker that draws leftover previews pauses while an import is at work.
             drawing::wake(self.ingest);
         }
-        self.ingest.tell(event);
+        self.ingest.notify_listener(event);
     }
 
+    /// Completes the receipt and publishes the final state.
     async fn end(&mut self, ended: Result<Summary>) {
-        let found = tokio::time::timeout(
-            INDEX_PATIENCE,
-            self.ingest.projection().wait_until_indexed(),
-        )
-        .await;
+        // People search for the new photos right after an import, so the index gets a moment to catch up.
+        let found =
+            tokio::time::timeout(INDEX_TIMEOUT, self.ingest.projection().wait_until_indexed())
+                .await;
         if found.is_err() {
             tracing::warn!("the search index is behind; searches will find the new photos soon");
         }
@@ -441,6 +459,6 @@ impl Import<'_> {
                 }
             }
         });
-        self.tell(true);
+        self.send_progress(true);
     }
 }

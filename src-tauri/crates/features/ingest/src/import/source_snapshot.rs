@@ -1,9 +1,9 @@
-//! Detects whether the files to import are still there. If a card is removed or a disk is
-//! unplugged, the import can continue later instead of starting again.
+//! Detects whether the card, disk or folder of an import or a check is still there.
 //!
-//! An unmounted disk may leave an empty folder behind, and another card may be mounted at the same
-//! path, with the same names if it is from the same camera. So a folder counts as present only while
-//! at least one of a few files that were seen in it at first still begins with the same bytes.
+//! That the path exists is not enough. An unmounted disk may leave an empty folder behind. Another card may be mounted
+//! at the same path, with the same file names if it is from the same camera, and the import would finish without the
+//! photos of the first card. So a [`SourceSnapshot`] samples a few files at the start. A folder counts as present only
+//! while at least one of them still begins with the same bytes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::{self, File};
@@ -17,14 +17,15 @@ use walkdir::{DirEntry, WalkDir};
 
 use super::path_text;
 
-/// Number of files that identify a folder.
+/// The most files that are sampled below one path.
 const FILES_MAX: usize = 32;
+/// The most files that are sampled from one directory.
 const FILES_PER_FOLDER: usize = 4;
 
-/// Entries of a folder that are searched for such files.
+/// The most entries below one path that are searched for samples.
 const ENTRIES_MAX: usize = 4_096;
 
-/// The beginning of a file that identifies it. A photo has its capture time there.
+/// The number of bytes at the start of a file that identify it. A photo has its capture time there.
 const HEAD_BYTES: u64 = 4_096;
 
 /// What was found at the paths of an import when it started.
@@ -32,13 +33,13 @@ const HEAD_BYTES: u64 = 4_096;
 pub(crate) struct SourceSnapshot {
     /// Paths that did not exist, probably typos. The import does not wait for them.
     missing: BTreeSet<PathBuf>,
-    /// Some of the files in each folder.
+    /// The sampled files for each path that is a folder.
     files: BTreeMap<PathBuf, Vec<PathBuf>>,
-    /// The beginnings of those that could be read.
+    /// The first bytes of each sampled file that could be read.
     heads: BTreeMap<PathBuf, Head>,
 }
 
-/// The first bytes of a file. They stay the same while it grows.
+/// The number and hash of a file's first bytes. They stay the same while the file grows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Head {
     length: u64,
@@ -58,16 +59,16 @@ impl Head {
     }
 }
 
-/// The saved form. Journals from earlier versions do not have it.
+/// The form of a [`SourceSnapshot`] in a journal. The journals of earlier releases have none.
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-pub(super) struct Written {
+pub(super) struct StoredSnapshot {
     missing: Vec<String>,
     files: BTreeMap<String, Vec<String>>,
     heads: BTreeMap<String, Head>,
 }
 
-/// A path that no longer exists.
+/// A path of an import that no longer exists, or at which there is another card now.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Gone {
     /// The path as the user gave it.
@@ -79,20 +80,20 @@ pub(crate) struct Gone {
 impl SourceSnapshot {
     /// Records what exists at all paths.
     pub(crate) fn at(paths: &[PathBuf]) -> Self {
-        let mut seen = Self::default();
+        let mut snapshot = Self::default();
         for path in paths {
             match fs::metadata(path) {
                 Ok(found) if found.is_dir() => {
-                    seen.files.insert(path.clone(), some_files(path));
+                    snapshot.files.insert(path.clone(), sample_files(path));
                 }
                 Ok(_) => {}
-                Err(_) => drop(seen.missing.insert(path.clone())),
+                Err(_) => drop(snapshot.missing.insert(path.clone())),
             }
         }
-        let files = seen.files.values().flatten();
+        let files = snapshot.files.values().flatten();
         let heads = files.filter_map(|file| Some((file.clone(), Head::of(file, HEAD_BYTES)?)));
-        seen.heads = heads.collect();
-        seen
+        snapshot.heads = heads.collect();
+        snapshot
     }
 
     /// Those of `paths` that existed at the start and are gone now.
@@ -124,13 +125,14 @@ impl SourceSnapshot {
         files.is_none_or(|files| files.is_empty() || files.iter().any(|file| self.is_same(file)))
     }
 
+    /// Whether a sampled file still begins with the same bytes. If they cannot be compared, it only has to exist.
     fn is_same(&self, file: &Path) -> bool {
         let compare = |head: &Head| Some(Head::of(file, head.length)? == *head);
         let is_same = self.heads.get(file).and_then(compare);
         is_same.unwrap_or_else(|| file.exists())
     }
 
-    pub(super) fn written(&self) -> Written {
+    pub(super) fn to_stored(&self) -> StoredSnapshot {
         let texts = |paths: &mut dyn Iterator<Item = &PathBuf>| {
             paths.map(|path| path_text::write(path)).collect()
         };
@@ -138,7 +140,7 @@ impl SourceSnapshot {
         let files = files.map(|(path, files)| (path_text::write(path), texts(&mut files.iter())));
         let heads = self.heads.iter();
         let heads = heads.map(|(path, head)| (path_text::write(path), *head));
-        Written {
+        StoredSnapshot {
             missing: texts(&mut self.missing.iter()),
             files: files.collect(),
             heads: heads.collect(),
@@ -146,33 +148,33 @@ impl SourceSnapshot {
     }
 }
 
-impl From<Written> for SourceSnapshot {
-    fn from(written: Written) -> Self {
+impl From<StoredSnapshot> for SourceSnapshot {
+    fn from(stored: StoredSnapshot) -> Self {
         let read = |texts: Vec<String>| {
             let paths = texts.iter().filter_map(|text| path_text::read(text));
             paths.collect::<Vec<_>>()
         };
-        let files = written.files.into_iter();
+        let files = stored.files.into_iter();
         let files = files.filter_map(|(path, files)| Some((path_text::read(&path)?, read(files))));
-        let heads = written.heads.into_iter();
+        let heads = stored.heads.into_iter();
         let heads = heads.filter_map(|(path, head)| Some((path_text::read(&path)?, head)));
         Self {
-            missing: read(written.missing).into_iter().collect(),
+            missing: read(stored.missing).into_iter().collect(),
             files: files.collect(),
             heads: heads.collect(),
         }
     }
 }
 
-/// A few files from each of many folders, so that tidying up does not remove all of them.
-fn some_files(folder: &Path) -> Vec<PathBuf> {
+/// Samples a few files from each of many directories, so that somebody who tidies up does not remove all samples.
+fn sample_files(folder: &Path) -> Vec<PathBuf> {
     let is_hidden = |entry: &DirEntry| entry.file_name().as_encoded_bytes().starts_with(b".");
     let entries = WalkDir::new(folder).into_iter();
     let entries = entries.filter_entry(|entry| entry.depth() == 0 || !is_hidden(entry));
     let files = entries.take(ENTRIES_MAX).flatten();
     let files = files.filter(|entry| entry.file_type().is_file());
     let mut files: Vec<_> = files.map(DirEntry::into_path).collect();
-    // A camera writes the same files of its own to every card.
+    // Photos are preferred, because a camera writes the same files of its own to every card.
     if files.iter().any(|path| has_media_name(path)) {
         files.retain(|path| has_media_name(path));
     }
@@ -210,9 +212,9 @@ mod tests {
         make();
         let typo = dir.path().join("tpyo");
         let paths = [card.join("DCIM"), photos.join("1.jpg"), typo];
-        let seen = SourceSnapshot::from(SourceSnapshot::at(&paths).written());
-        assert_eq!(seen, SourceSnapshot::at(&paths), "it is read back");
-        assert_eq!(seen.gone(&paths), []);
+        let snapshot = SourceSnapshot::from(SourceSnapshot::at(&paths).to_stored());
+        assert_eq!(snapshot, SourceSnapshot::at(&paths), "it is read back");
+        assert_eq!(snapshot.gone(&paths), []);
 
         fs::remove_dir_all(&card).unwrap();
         let gone = |path: &Path, top: &Path| Gone {
@@ -220,9 +222,17 @@ mod tests {
             top: top.to_owned(),
         };
         let both = [gone(&paths[0], &card), gone(&paths[1], &card)];
-        assert_eq!(seen.gone(&paths), both, "the card is named, and no typo");
+        assert_eq!(
+            snapshot.gone(&paths),
+            both,
+            "the card is named, and no typo"
+        );
         fs::create_dir_all(&card).unwrap();
-        let tops: Vec<_> = seen.gone(&paths).into_iter().map(|one| one.top).collect();
+        let tops: Vec<_> = snapshot
+            .gone(&paths)
+            .into_iter()
+            .map(|one| one.top)
+            .collect();
         assert_eq!(
             tops,
             [card.join("DCIM"), card.join("DCIM")],
@@ -232,23 +242,27 @@ mod tests {
         fs::write(photos.join("7.jpg"), "seven").unwrap();
         let other = [gone(&paths[0], &paths[0])];
         assert_eq!(
-            seen.gone(&paths),
+            snapshot.gone(&paths),
             other,
             "another card; one file of it was deleted"
         );
         make();
         fs::write(photos.join("1.jpg"), "uno").unwrap();
         fs::write(photos.join("2.jpg"), "dos").unwrap();
-        assert_eq!(seen.gone(&paths), other, "another card with the same names");
+        assert_eq!(
+            snapshot.gone(&paths),
+            other,
+            "another card with the same names"
+        );
         fs::write(photos.join("2.jpg"), "two, and more").unwrap();
-        assert_eq!(seen.gone(&paths), [], "a file has grown");
+        assert_eq!(snapshot.gone(&paths), [], "a file has grown");
         make();
-        assert_eq!(seen.gone(&paths), []);
+        assert_eq!(snapshot.gone(&paths), []);
         fs::remove_file(photos.join("1.jpg")).unwrap();
-        assert_eq!(seen.gone(&paths), [], "one photo less is no other card");
+        assert_eq!(snapshot.gone(&paths), [], "one photo less is no other card");
 
         // An earlier version did not save this.
-        let old = SourceSnapshot::from(Written::default());
+        let old = SourceSnapshot::from(StoredSnapshot::default());
         assert_eq!(old.gone(&paths[..1]), []);
         fs::remove_dir_all(&card).unwrap();
         assert_eq!(old.gone(&paths[..1]), [gone(&paths[0], &card)]);

@@ -1,7 +1,11 @@
-//! Decides what it means that files are gone from their paths, after every search has failed. Everything here blocks.
+//! Decides what it means that files in place are gone from their paths, after every search for them has failed.
 //!
-//! One file that is gone was deleted. If a folder is gone, or most of it, a person has more likely moved it, so
-//! Kinfolio asks where it is. Until the answer nothing is downloaded, and nobody is offered to trash its photos.
+//! A single file that is gone was deleted. If a whole folder is gone, or most of it, a person has more likely moved it,
+//! so Kinfolio asks where it is. Until the answer nothing is downloaded, and nobody is offered to trash its photos.
+//! Otherwise moving `Pictures` to a new disk would download the whole archive again, and offer to trash all of it.
+//!
+//! [`plan_folder`] decides, and [`decide_and_mark`] carries the plan out on this device's list. `deleted.rs` then tells
+//! the ledger. Everything here blocks.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::path::Path;
@@ -18,17 +22,18 @@ use crate::{Ingest, damaged_files, deleted_files};
 /// What becomes of the absent files of one folder.
 #[derive(Default)]
 struct Plan {
-    /// A person is asked where they are.
+    /// Files that have probably moved with their folder. A person is asked where they are.
     missing: Vec<ListedFile>,
-    /// They were deleted or overwritten.
+    /// Files that were deleted or overwritten.
     deleted: Vec<ListedFile>,
-    /// The originals of those for which people are offered to trash the photo.
+    /// The originals of those `deleted` files whose photos people are offered to trash.
     offered: Vec<FileHash>,
-    /// Their originals have other files in place, so their photos only leave a folder.
+    /// Files whose originals have other files in place, so their photos only leave a folder.
     second_copies: Vec<ListedFile>,
-    /// Other versions of them are in place, so their photos leave a folder. These versions are downloaded.
+    /// Files whose photos have other versions in place. The photos leave a folder, and the absent versions are
+    /// downloaded.
     other_versions: Vec<ListedFile>,
-    /// Nothing depends on them.
+    /// Files that nothing depends on. They only leave the list.
     unneeded: Vec<ListedFile>,
 }
 
@@ -40,9 +45,11 @@ struct Loss {
     is_trashed: bool,
 }
 
-/// Decides about absent files, except those that may only be the first to go from a folder that is still `changing`.
+/// Decides about the absent files, and marks them in the list. A file from a folder that is still `changing` is not
+/// called deleted yet, because it may only be the first of many to go.
+///
 /// Returns the originals whose overwritten files still have to be imported.
-pub(super) fn settle(
+pub(super) fn decide_and_mark(
     ingest: &Ingest,
     view: &View,
     absences: Vec<Absence>,
@@ -69,7 +76,7 @@ pub(super) fn settle(
         let Some(status) = in_place.folder(id) else {
             continue;
         };
-        let plan = plan(
+        let plan = plan_folder(
             ingest,
             view,
             &status,
@@ -77,7 +84,8 @@ pub(super) fn settle(
             &awaited,
             changing.contains(&id),
         )?;
-        // After a crash, a file that is marked would not be offered again.
+        // The offer is saved before the marks. After a crash, a file that is marked as deleted would not be offered
+        // again.
         deleted_files::note(ingest, &plan.offered)?;
         in_place.mark(&plan.missing, Mark::Missing)?;
         in_place.mark(&plan.deleted, Mark::Deleted)?;
@@ -89,7 +97,9 @@ pub(super) fn settle(
     Ok(awaited)
 }
 
-fn plan(
+/// Decides about the absent files of the folder with this `status`, and changes nothing. `awaited` are the originals
+/// whose overwritten files still have to be imported.
+fn plan_folder(
     ingest: &Ingest,
     view: &View,
     status: &Status,
@@ -103,17 +113,18 @@ fn plan(
     let damaged: HashSet<_> = damaged_files::read(ingest, |list| {
         list.files.values().map(|file| file.original).collect()
     });
-    let lacking = absences
-        .iter()
-        .filter(|one| !matches!(one.instead, Instead::File(_)) && !damaged.contains(&one.file.id));
-    let lacking = Vec::from_iter(lacking.map(|one| one.file.inside()));
+    // Overwritten and damaged files are no sign that a directory has moved, so they are not counted for that.
+    let lacking = absences.iter().filter(|absence| {
+        !matches!(absence.instead, Instead::File(_)) && !damaged.contains(&absence.file.id)
+    });
+    let lacking = Vec::from_iter(lacking.map(|absence| absence.file.inside()));
     let gone = gone_directories(
         &ingest.stores().in_place.files_in(status.folder.id),
         &lacking,
     );
     for absence in absences {
         let id = absence.file.id;
-        // Its record may still be on its way.
+        // A purged photo needs no decision, and the record of a new one may not be written yet.
         let Some(photo) = view.photo(&id)?.filter(|photo| !photo.purged) else {
             continue;
         };
@@ -123,8 +134,9 @@ fn plan(
         let is_replaced =
             view.current(&id)? != id && view.copies_in_household(&id)?.substitute.is_some();
         match (absence.instead, absence.other) {
-            // It has to stay listed until the new file is imported, which is a version of this one.
+            // The file stays listed until the new file at its path is imported as a version of it.
             (Instead::File(_), OtherFile::Here | OtherFile::Away) if awaited.contains(&id) => {}
+            // Another version of the same photo is at the path now, so the photo stays in this folder.
             (Instead::File(now), OtherFile::Here | OtherFile::Away)
                 if view.current(&now)? == view.current(&id)? =>
             {
@@ -133,6 +145,7 @@ fn plan(
             (_, OtherFile::Here) | (Instead::File(_), OtherFile::Away) => {
                 plan.second_copies.push(absence.file);
             }
+            // The library has its own copy, and nobody expects new photos from this folder.
             _ if is_held && status.folder.following.is_none() => plan.unneeded.push(absence.file),
             (instead, _) if matches!(instead, Instead::File(_)) || damaged.contains(&id) => {
                 plan.deleted.push(absence.file);
@@ -140,6 +153,7 @@ fn plan(
             _ if has_other_version && !is_replaced && absence.file.mark() == Mark::Listed => {
                 plan.other_versions.push(absence.file);
             }
+            // plan => Another version is shown for the photo and can stand in for this one, so nobody has to be asked.
             _ if is_replaced => plan.deleted.push(absence.file),
             _ => losses.push(Loss {
                 absence,
@@ -158,9 +172,10 @@ fn plan(
             .file
             .inside()
             .ancestors()
-            .any(|one| gone.contains(one));
+            .any(|directory| gone.contains(directory));
         let is_in_doubt =
             is_with_others || status.location == Location::NoFolder || absence.may_be_on_clone;
+        // A person is being asked about this file already.
         if absence.file.mark() == Mark::Missing && needs_answer {
             continue;
         }
@@ -180,8 +195,10 @@ fn plan(
     Ok(plan)
 }
 
-/// The directories that have lost so much that their files were rather moved than deleted, as paths in their folder.
+/// The directories that have lost so many files that they were probably moved and not deleted. `files` are all files of
+/// a folder in place, and `lacking` the absent ones. All paths are relative to that folder.
 fn gone_directories<'a>(files: &[ListedFile], lacking: &[&'a Path]) -> HashSet<std::path::PathBuf> {
+    // For each directory above an absent file: the number of its absent files, and of all its files.
     let mut counts = HashMap::<&'a Path, (usize, usize)>::new();
     for path in lacking {
         for directory in path.ancestors().skip(1) {
@@ -202,8 +219,9 @@ fn gone_directories<'a>(files: &[ListedFile], lacking: &[&'a Path]) -> HashSet<s
     counts.into_keys().map(Path::to_owned).collect()
 }
 
-/// Whether a directory that has lost some of `all` its files counts as gone. People do delete most shots of one outing,
-/// so a directory inside the folder has to lose all of them.
+/// Whether a directory that has `lost` some of `all` its files counts as gone. About half is enough for the whole
+/// folder in place. People do delete most shots of one outing, so a directory inside the folder has to lose all of
+/// them.
 fn is_gone(lost: usize, all: usize, is_whole_folder: bool) -> bool {
     match lost {
         0 | 1 => false,
@@ -218,7 +236,7 @@ fn is_held(ingest: &Ingest, view: &View, id: &FileHash) -> Result<bool> {
     Ok(ingest.stores().originals.holds(id) && !view.holders(id, &[ingest.device()])?.is_empty())
 }
 
-/// Takes the files on disks that have been away for too long off the list, if their originals are here anyway. So
+/// Takes the files on overdue disks off the list, if their originals are in another folder or in the library anyway. So
 /// nobody is asked for a disk that was replaced by a larger one.
 fn forget_overdue(ingest: &Ingest, view: &View) -> Result<()> {
     let in_place = &ingest.stores().in_place;
@@ -226,12 +244,12 @@ fn forget_overdue(ingest: &Ingest, view: &View) -> Result<()> {
     let counted = HashSet::<_>::from_iter(
         folders
             .iter()
-            .filter(|one| one.counts())
-            .map(|one| one.folder.id),
+            .filter(|status| status.counts())
+            .map(|status| status.folder.id),
     );
     for status in folders
         .iter()
-        .filter(|one| one.question == Some(Question::Overdue))
+        .filter(|status| status.question == Some(Question::Overdue))
     {
         let mut unneeded = Vec::new();
         let mut is_copy = status.files > 0;
@@ -239,7 +257,7 @@ fn forget_overdue(ingest: &Ingest, view: &View) -> Result<()> {
             let is_elsewhere = in_place
                 .folders_of(&file.id)
                 .iter()
-                .any(|one| counted.contains(one));
+                .any(|folder| counted.contains(folder));
             is_copy &= is_elsewhere;
             if is_elsewhere || is_held(ingest, view, &file.id)? {
                 unneeded.push(file);

@@ -1,9 +1,10 @@
-//! Follows up on the files in place that were deleted, overwritten or given up.
+//! Acts on the files in place that `absences.rs` or a person has marked as deleted, overwritten or given up.
 //!
-//! The ledger learns that they are gone, and their originals are downloaded if the household has a copy. A temporary
-//! copy becomes the library's own. An overwritten file is no loss if a later version has all its parts, or is an edit
-//! of it. If the other program has only dropped a part, such as the video of a motion photo, the earlier version is
-//! lost unless there is a copy.
+//! The ledger learns that the files are gone, and their originals are downloaded if the household has a copy. If this
+//! device has a temporary copy, that becomes the library's own.
+//!
+//! An overwritten file is no loss if a later version has all its parts, or is an edit of it. If the other program has
+//! only dropped a part, such as the video of a motion photo, the earlier version is lost unless there is a copy.
 
 use std::collections::HashSet;
 
@@ -15,25 +16,27 @@ use kinfolio_core::writing::submit::send;
 use super::STEP;
 use crate::{Ingest, deleted_files, temporary_copies};
 
-/// What to do about some deleted files.
+/// What to do about the files that are marked as deleted.
 #[derive(Default)]
 struct Findings {
-    /// The ledger still says that their originals are in place.
+    /// The originals that the ledger still has as in place on this device.
     gone: Vec<FileHash>,
-    /// Their originals have to be downloaded.
+    /// The originals for the check of suspect copies, which downloads them or records the copy that is here now.
     wanted: Vec<FileHash>,
-    /// They can leave the list: this device has a recorded copy now, or another file or version has taken their place.
+    /// The files that can leave the list: this device has a recorded copy now, or another file or version has replaced
+    /// them.
     done: Vec<ListedFile>,
 }
 
-/// `awaited` are the originals whose overwritten files still have to be imported.
+/// Carries out what [`decide_follow_up`] finds. `awaited` are the originals whose overwritten files still have to be
+/// imported.
 pub(super) async fn follow_up(ingest: &Ingest, awaited: HashSet<FileHash>) -> Result<()> {
     if !ingest.may_record() {
         return Ok(());
     }
     let here = ingest.clone();
     let Findings { gone, wanted, done } = ingest
-        .read(move |view| judge(&here, view, &awaited))
+        .read(move |view| decide_follow_up(&here, view, &awaited))
         .await?;
     for originals in gone.chunks(STEP) {
         tracing::warn!(
@@ -49,7 +52,7 @@ pub(super) async fn follow_up(ingest: &Ingest, awaited: HashSet<FileHash>) -> Re
     for id in wanted {
         ingest.copies().suspects.here(id);
     }
-    // A file leaves the list only after the ledger has it as gone. Otherwise the list would seem to be damaged.
+    // A file leaves the list only after the ledger has it as gone. Otherwise `repair_list` would put it back.
     let in_place = ingest.stores().in_place.clone();
     ingest
         .tasks()
@@ -57,14 +60,16 @@ pub(super) async fn follow_up(ingest: &Ingest, awaited: HashSet<FileHash>) -> Re
         .await
 }
 
-fn judge(ingest: &Ingest, view: &View, awaited: &HashSet<FileHash>) -> Result<Findings> {
+/// Decides what to do about each file that is marked as deleted. It also moves a needed temporary copy into the
+/// library. It blocks.
+fn decide_follow_up(ingest: &Ingest, view: &View, awaited: &HashSet<FileHash>) -> Result<Findings> {
     let stores = ingest.stores();
     let mut findings = Findings::default();
     let files = stores.in_place.marked(Mark::Deleted);
     if files.is_empty() {
         return Ok(findings);
     }
-    // If such a file comes back, the question about it has to go.
+    // A file that people are asked about stays listed, so that the question goes away if the file comes back.
     let asked = HashSet::<_>::from_iter(deleted_files::unanswered(ingest, view)?);
     for file in files {
         let id = file.id;
@@ -76,7 +81,7 @@ fn judge(ingest: &Ingest, view: &View, awaited: &HashSet<FileHash>) -> Result<Fi
             .in_place
             .files_of(&id)
             .iter()
-            .any(|one| one.mark() != Mark::Deleted);
+            .any(|other| other.mark() != Mark::Deleted);
         if has_other_file || stores.originals.holds(&id) {
             let is_needed = awaited.contains(&id) || asked.contains(&id);
             findings
@@ -88,7 +93,7 @@ fn judge(ingest: &Ingest, view: &View, awaited: &HashSet<FileHash>) -> Result<Fi
         if !is_replaced_without_loss(view, &id, recorded.substitute)?
             && temporary_copies::keep(ingest, &id)?
         {
-            // The check records that this device has a copy.
+            // The check of suspect copies records that this device has a copy now.
             findings.wanted.push(id);
             continue;
         }
@@ -98,7 +103,7 @@ fn judge(ingest: &Ingest, view: &View, awaited: &HashSet<FileHash>) -> Result<Fi
                 findings.done.push(file);
                 continue;
             }
-            // The photo depends on an earlier version now.
+            // The version that is shown is gone, so the photo depends on its substitute now.
             findings
                 .wanted
                 .extend((!stores.originals.can_read(&substitute)).then_some(substitute));
@@ -109,7 +114,7 @@ fn judge(ingest: &Ingest, view: &View, awaited: &HashSet<FileHash>) -> Result<Fi
     Ok(findings)
 }
 
-/// Whether the version that takes the place of an original has all its picture data.
+/// Whether the `substitute` of the original `id` has the same picture data and all its parts.
 fn is_replaced_without_loss(
     view: &View,
     id: &FileHash,

@@ -1,4 +1,9 @@
-//! Looks where the folders in place are, and tells the watched folders and the ledger.
+//! A worker that checks where the folders in place are, and passes each change on to the watched folders and the
+//! ledger.
+//!
+//! For example, when a disk returns under another drive letter, its followed folder has to be watched at the new path.
+//! This worker looks only at folders, so it can run far more often than the worker in `in_place.rs`, which looks at
+//! every file.
 
 use std::time::Duration;
 
@@ -10,12 +15,14 @@ use tokio::sync::watch;
 
 use crate::{Ingest, folder_records, watched};
 
-/// The pause between two looks. One asks for the connected disks and a few files of each folder, however many it has.
+/// The pause between two rounds. A round is cheap: it lists the connected disks and looks at a few files of each
+/// folder.
 const PAUSE: Duration = Duration::from_secs(5);
 
 #[derive(Default)]
 pub(crate) struct LocatingFolders {
-    /// The revisions of the folders and of the catalogue that were published last, and whether the ledger could record.
+    /// What the last call of [`publish`] was based on: the revisions of the folders and of the catalogue, and whether
+    /// background work could write to the ledger.
     published: Option<(u64, Revision, bool)>,
 }
 
@@ -52,7 +59,7 @@ impl Worker<Ingest> for LocatingFolders {
 
 /// Brings the watched folders and the ledger up to date with the folders in place.
 pub(crate) async fn publish(ingest: &Ingest) -> Result<()> {
-    // New photos are added also while the ledger cannot be written.
+    // An error of the ledger is returned only at the end, so that the folders are still watched at their new paths.
     let recorded = folder_records::update(ingest).await;
     let here = ingest.clone();
     ingest

@@ -1,4 +1,11 @@
 //! Gives photos the new folders and names of their files in place.
+//!
+//! When somebody moves `Inbox/IMG_1.jpg` to `Italy/Rome.jpg`, the list of files in place notes a [`Move`]. This module
+//! turns the moves into edits, so that the page *Folders* matches the disk. A photo has a first folder and may have
+//! further ones, because it can have files in several folders.
+//!
+//! A program that saves a photo may rename the earlier file, as exiftool does with `IMG_1.jpg_original`. That is no
+//! move of the photo. The new file at the old path is imported as a version instead.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -12,35 +19,37 @@ use kinfolio_formats::names::escaped;
 use kinfolio_ingest_pipeline::arriving;
 
 use super::successors::has_picture_of;
-use crate::filling_gaps::together;
+use crate::filling_gaps::split_into_groups;
 use crate::sources::Source;
 use crate::{Ingest, folder_records};
 
-/// Moves that are in memory at a time.
+/// The most moves that are decided together.
 const STEP: usize = 4096;
 
-/// What the moves of some files amount to.
+/// What to do about some moves.
 #[derive(Default)]
-struct Moves {
-    /// The moves that need no further look.
+struct MovePlan {
+    /// The moves that can leave the list once `changes` are written.
     done: Vec<Move>,
+    /// The changes for each photo.
     changes: Vec<(FileHash, Vec<FolderChange>)>,
-    /// The paths at which new versions have pushed the earlier files aside.
+    /// The paths that have a new version, after the earlier file was renamed to make room for it.
     displaced: Vec<PathBuf>,
 }
 
-/// A change of the folders that a photo is listed in. They are written in this order.
+/// A change of the folders that a photo is listed in. The edits are written in the order of these variants.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum FolderChange {
-    /// It leaves a folder that is not its first.
+    /// The photo leaves a folder that is not its first.
     Leaves(String),
-    /// One folder takes the place of another. If that is its first, it may get another name too.
+    /// One of the photo's folders is replaced by another. If that is its first folder, the photo may get a new name
+    /// too.
     Moves {
         from: String,
         to: String,
         name: Option<String>,
     },
-    /// It gets a further folder.
+    /// The photo gets a further folder.
     Joins(String),
 }
 
@@ -52,14 +61,16 @@ pub(super) async fn record(ingest: &Ingest) -> Result<BTreeSet<PathBuf>> {
         return Ok(displaced);
     }
     let is_supported = feature_level::level(ingest)? >= FeatureLevel::VERSIONS;
-    // Each pass has one move of each original, because the next one starts from its result.
+    // Each pass handles only one move of each original, because the next move starts from the result of that one.
     let mut has_more = true;
     let mut have_files_moved = false;
     while std::mem::take(&mut has_more) {
         for step in ingest.stores().in_place.moves().chunks(STEP) {
             let here = ingest.clone();
             let step = step.to_vec();
-            let moves = ingest.read(move |view| judge(&here, view, step)).await?;
+            let moves = ingest
+                .read(move |view| plan_moves(&here, view, step))
+                .await?;
             displaced.extend(moves.displaced);
             if is_supported {
                 has_more |= !moves.done.is_empty();
@@ -79,9 +90,11 @@ pub(super) async fn record(ingest: &Ingest) -> Result<BTreeSet<PathBuf>> {
     Ok(displaced)
 }
 
-fn judge(ingest: &Ingest, view: &View, moves: Vec<Move>) -> Result<Moves> {
+/// Decides what each move changes for its photo. A move that cannot be decided yet is left out, and stays on the list.
+/// For a displaced file, this also saves which original was at the path, so that the import finds it. It blocks.
+fn plan_moves(ingest: &Ingest, view: &View, moves: Vec<Move>) -> Result<MovePlan> {
     let in_place = &ingest.stores().in_place;
-    let mut all = Moves::default();
+    let mut all = MovePlan::default();
     let mut sources = Vec::new();
     for moved in moves {
         let (id, from) = (moved.id, &moved.from);
@@ -89,20 +102,22 @@ fn judge(ingest: &Ingest, view: &View, moves: Vec<Move>) -> Result<Moves> {
             all.done.push(moved);
             continue;
         }
-        // Its record may still be on its way.
+        // The photo's record may not be written yet.
         let Some(photo) = view.photo(&id)? else {
             continue;
         };
         if let Some(to) = moved.to.as_ref().filter(|to| *to != from) {
             let is_still_there = || in_place.files_of(&id).iter().any(|file| file.path == *to);
+            // A program may be in the middle of saving: the file has a temporary name, and its successor is not there
+            // yet.
             if arriving::is_temporary(to) && !from.exists() && is_still_there() {
                 continue;
             }
             if is_kept_beside(from, to) {
                 let key = key_of(from);
                 let imported = ingest.state.sources.at(ingest.layout(), &key)?;
-                let is_new =
-                    in_place.with_key(&key).is_none() && imported.is_none_or(|one| one.id == id);
+                let is_new = in_place.with_key(&key).is_none()
+                    && imported.is_none_or(|source| source.id == id);
                 if is_new && has_picture_of(&photo, from) {
                     let source = Source {
                         id,
@@ -142,13 +157,14 @@ fn files_of(in_place: &InPlace, photo: &PhotoFile) -> Vec<PathBuf> {
         .collect()
 }
 
-/// Whether a file was renamed to make room for another one, as in `IMG_1.jpg_original`.
+/// Whether a file was renamed to make room for another file at its old path, as in `IMG_1.jpg_original`.
 fn is_kept_beside(from: &Path, to: &Path) -> bool {
     let has_other_ending = from.extension() != to.extension();
     from.is_file() && (has_other_ending || arriving::is_temporary(to))
 }
 
-/// The folder of a photo that a file is in, if it has one whose names are the end of the file's directory.
+/// The one among a photo's folders that `file` is in. A folder such as `2019/Italy` matches if the file's directory
+/// ends with it, and the longest match wins.
 fn folder_of<'a>(photo: &'a PhotoFile, file: &Path) -> Option<&'a String> {
     let names = Vec::from_iter(file.parent()?.iter().map(escaped));
     let is_its_folder = |folder: &&String| {
@@ -161,7 +177,8 @@ fn folder_of<'a>(photo: &'a PhotoFile, file: &Path) -> Option<&'a String> {
         .max_by_key(|folder| folder.len())
 }
 
-/// What changes for a photo if one of its files has moved or gone. `files` are those that it has now.
+/// What changes for a photo after one of its files has moved or gone. `files` are the paths that the photo has now, and
+/// `listed_folder` returns the folder in which a file at some path is listed.
 fn changes(
     photo: &PhotoFile,
     Move { from, to, .. }: &Move,
@@ -170,7 +187,7 @@ fn changes(
 ) -> Vec<FolderChange> {
     let others = || files.iter().filter(|file| Some(*file) != to.as_ref());
     let name_of = |path: &Path| path.file_name().map(escaped);
-    // The photo has the name of this file, unless another one with that name stays.
+    // The photo takes the file's new name, unless another of its files still has the old name.
     let renamed = |now: &Path| {
         let is_kept = others().any(|other| other.file_name() == from.file_name());
         name_of(now).filter(|_| !is_kept && now.file_name() != from.file_name())
@@ -183,6 +200,7 @@ fn changes(
             name,
         })
     };
+    // If the file has stayed in its directory, or was in none of the photo's folders, only the name can change.
     let old = folder_of(photo, from);
     let Some(old) = old.filter(|_| to.as_ref().is_none_or(|to| to.parent() != from.parent()))
     else {
@@ -191,6 +209,7 @@ fn changes(
     };
     let new = to.as_deref().and_then(listed_folder);
     let is_known = |folder: &String| photo.folders().any(|known| known == folder);
+    // The same holds if the file is still listed in the same folder, or has moved outside all folders in place.
     if new.as_ref() == Some(old) || to.is_some() && new.is_none() {
         return Vec::from_iter(
             to.as_ref()
@@ -198,6 +217,7 @@ fn changes(
                 .and_then(rename),
         );
     }
+    // Another file keeps the photo in the old folder.
     if others().any(|other| folder_of(photo, other) == Some(old)) {
         return Vec::from_iter(new.filter(|new| !is_known(new)).map(FolderChange::Joins));
     }
@@ -209,7 +229,7 @@ fn changes(
             name: renamed(to),
         }],
         _ if *old != photo.folder => vec![FolderChange::Leaves(from)],
-        // One of its other folders becomes its first.
+        // { => The photo loses its first folder, so one of its further folders becomes the first.
         new => {
             let other = others().find_map(|other| Some((folder_of(photo, other)?.clone(), other)));
             let Some((to, file)) = new.or(other) else {
@@ -243,6 +263,7 @@ impl FolderChange {
     }
 }
 
+/// Sends the changes. Photos with the same change share an edit.
 async fn write(ingest: &Ingest, all: Vec<(FileHash, Vec<FolderChange>)>) -> Result<()> {
     let mut alike = BTreeMap::<_, Vec<FileHash>>::new();
     for (id, changes) in all {
@@ -256,7 +277,7 @@ async fn write(ingest: &Ingest, all: Vec<(FileHash, Vec<FolderChange>)>) -> Resu
             edits.push(change.clone().edit(photos.to_vec()).encode());
         }
     }
-    for edits in together(edits) {
+    for edits in split_into_groups(edits) {
         send(ingest, edits).await?;
     }
     Ok(())

@@ -1,4 +1,7 @@
-//! Finds the files in place that have to be imported again. Everything here blocks.
+//! Finds the files in the folders in place that have to be imported because another program has changed them.
+//!
+//! That is a file that has overwritten a listed one, a file that was both moved and changed, or a file whose sidecar
+//! has changed. The worker in `in_place.rs` imports them, and admission decides what each is. Everything here blocks.
 
 use std::collections::{BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
@@ -11,27 +14,29 @@ use kinfolio_ingest_pipeline::arriving::{self, Arrival};
 use kinfolio_ingest_pipeline::xmp_sidecars;
 use kinfolio_stores::metadata::picture_at;
 
-use crate::sources::sidecar_mark;
+use crate::sources::sidecar_fingerprint;
 use crate::{Ingest, damaged_files};
 
-/// Whether the file that has taken the place of an absent one has to be imported. A new version always has. Another
-/// picture does not if the library knows it or nobody wants the earlier photo.
+/// Whether the file that has overwritten an absent file has to be imported.
+///
+/// A version of the photo is imported. Another picture is imported only if the library does not know it and the earlier
+/// photo is not in the trash. Files that are damaged, purged or already imported from this path are not.
 pub(super) fn is_wanted(ingest: &Ingest, view: &View, absence: &Absence) -> Result<bool> {
     let Instead::File(now) = absence.instead else {
         return Ok(false);
     };
     let (earlier, path) = (absence.file.id, &absence.file.path);
-    // A person who has imported the file as a copy after all does not expect its changes to be followed. But the
-    // copy may be a download, because somebody opened the photo just after its file was overwritten.
+    // A person who has later imported the file as a copy does not expect its changes to be followed. But if the file
+    // was missed, the library's copy may only be a download, because somebody opened the photo just after its file was
+    // overwritten.
     let folder = ingest.stores().in_place.folder(absence.file.folder());
     let is_followed = folder.is_some_and(|status| status.folder.following.is_some());
-    if absence.file.mark() == Mark::Listed
+    let is_imported_as_copy = absence.file.mark() == Mark::Listed
         && !is_followed
         && ingest.stores().originals.holds(&earlier)
         && !ingest.stores().in_place.was_missed(&earlier)
-        && ingest.stores().in_place.trace(&earlier, path) == Trace::Written
-        || damaged_files::is_noted(ingest, path)
-    {
+        && ingest.stores().in_place.trace(&earlier, path) == Trace::Written;
+    if is_imported_as_copy || damaged_files::is_noted(ingest, path) {
         return Ok(false);
     }
     let imported = ingest.state.sources.at(ingest.layout(), &key_of(path))?;
@@ -55,12 +60,12 @@ pub(super) fn is_incomplete(path: &Path) -> bool {
     arriving::look_at(path, path).is_ok_and(|file| file == Arrival::Incomplete)
 }
 
-/// Reports the absent files that are still there under other endings, but are no photos any more.
+/// Lists absent files as damaged if they are still there under other endings, but are no photos any more.
 pub(super) fn note_encrypted(ingest: &Ingest, absences: &[Absence]) {
     let mut by_directory = HashMap::<_, Vec<_>>::new();
     for absence in absences
         .iter()
-        .filter(|one| one.instead == Instead::Nothing)
+        .filter(|absence| absence.instead == Instead::Nothing)
     {
         if absence.file.mark() != Mark::Deleted {
             by_directory
@@ -89,7 +94,7 @@ pub(super) fn has_picture_of(photo: &PhotoFile, path: &Path) -> bool {
     known.is_some_and(|known| picture_at(path).is_some_and(|now| now.hash == known.hash))
 }
 
-/// The file that a missing original has become somewhere else.
+/// Finds the file that an absent original has become, if it was both moved and given other metadata.
 pub(super) fn moved_and_changed(
     ingest: &Ingest,
     view: &View,
@@ -105,18 +110,19 @@ pub(super) fn moved_and_changed(
     }))
 }
 
-/// The files whose XMP sidecars are not those that were read last.
+/// The files in place whose XMP sidecars have changed since they were last read.
 pub(super) fn with_changed_sidecars(ingest: &Ingest, view: &View) -> Result<BTreeSet<PathBuf>> {
     let mut changed = BTreeSet::new();
     if feature_level::level(ingest)? < FeatureLevel::VERSIONS {
         return Ok(changed);
     }
     let in_place = &ingest.stores().in_place;
+    // The files are grouped so that each directory is listed only once.
     let mut by_directory = HashMap::<_, Vec<_>>::new();
     for status in in_place
         .folders()
         .iter()
-        .filter(|one| one.location == Location::Here)
+        .filter(|status| status.location == Location::Here)
     {
         for file in in_place.files_in(status.folder.id) {
             if let Some(directory) = file.path.parent().filter(|_| file.mark() == Mark::Listed) {
@@ -146,8 +152,9 @@ pub(super) fn with_changed_sidecars(ingest: &Ingest, view: &View) -> Result<BTre
             };
             let (id, key) = (&file.id, file.key());
             let has_changed = match ingest.state.sources.at(ingest.layout(), &key)? {
-                Some(source) => source.sidecar != sidecar_mark(states.iter().copied()),
-                // The file has moved, or an earlier version of Kinfolio has imported it.
+                Some(source) => source.sidecar != sidecar_fingerprint(states.iter().copied()),
+                // view.photo(id) => The path has no entry, because the file has moved or an earlier release has
+                // imported it. A sidecar then counts as changed if it is newer than the photo's record.
                 None => view.photo(id)?.is_some_and(|photo| {
                     states.iter().any(|state| {
                         i64::try_from(state.modified_ns / 1_000_000).ok() > photo.added_ms

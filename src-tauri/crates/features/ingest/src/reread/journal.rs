@@ -1,5 +1,7 @@
-//! The results that are not in the ledger yet. Photos whose results are lost are read again. So are those in a journal
-//! of 088a1b0, which has no checksums.
+//! The file in which `reread.rs` collects its results until it writes them to the ledger as one action.
+//!
+//! Reading a large library takes long, and the journal keeps the results across restarts. Losing it does no harm:
+//! photos without a result are read again. The same happens with a journal of release 0.2, which has no checksums.
 
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
@@ -12,6 +14,7 @@ use kinfolio_core::folder::files::{AppendLog, Cursor};
 pub(super) struct Journal {
     path: PathBuf,
     log: AppendLog,
+    /// The photos that have a result in the log.
     photos: HashSet<FileHash>,
 }
 
@@ -47,7 +50,8 @@ impl Journal {
         Ok(())
     }
 
-    /// All results, and the action that they belong to. That stays the same after a restart.
+    /// Returns all results, and the id of the action that they belong to. The id stays the same after a restart, so one
+    /// undo covers all results even if writing them was interrupted.
     pub(super) fn read(&self) -> Result<(Vec<LibraryEdit>, ActionId)> {
         let (start, frames, _) = self.log.after(Cursor::default(), u64::MAX)?;
         let records = AppendLog::records(&frames).0.into_iter();

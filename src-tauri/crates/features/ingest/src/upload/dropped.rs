@@ -1,5 +1,9 @@
-//! The text files of the exports in a folder that is dropped on a browser. They wait in one temporary file until all
-//! have arrived, because one describes the photos of others.
+//! Receives the *lists* of an export that is dropped on a browser: the text files that describe its photos, such as
+//! iCloud's `Photo Details.csv`.
+//!
+//! A browser uploads one file at a time, but a list may say that a photo is hidden, and that has to be known when the
+//! photo is added. So the browser sends all lists first. They wait in one temporary file until all have arrived. The
+//! browser then gets the details of each photo, and sends them with the photo as a sidecar.
 
 use std::collections::HashMap;
 use std::fs::File;
@@ -23,19 +27,19 @@ use crate::error::IngestError;
 
 pub use dropped::DroppedDetails;
 
-/// Reading the lists of one drop may take the whole budget for exports.
+/// Lets only one drop at a time read its lists, because one can use all the memory that is allowed for exports.
 static READING: PerProcess<Semaphore> = PerProcess::new(|| Semaphore::new(1));
 
-/// The lists of one drop. Dropping it deletes them.
+/// The lists of one drop, one after the other in a temporary file. Dropping this value deletes the file.
 pub struct DroppedLists {
     file: tokio::fs::File,
     length: u64,
-    /// By the position of each list among the dropped paths.
+    /// The bytes of each list in `file`, by the list's position among the dropped paths.
     within: HashMap<usize, Range<u64>>,
 }
 
 impl DroppedLists {
-    /// Begins without any.
+    /// Creates the empty temporary file.
     ///
     /// # Errors
     /// The disk is full.
@@ -96,7 +100,7 @@ impl DroppedLists {
         let file = self.file.into_std().await;
         let turn = READING.acquire().await;
         let details = move || {
-            // The caller may be gone before this ends.
+            // The permit moves into the blocking work, which goes on even if the request is cancelled.
             let _turn = turn;
             Ok(dropped::details(&paths, &|position| {
                 read(&file, self.within.get(&position))
@@ -117,6 +121,7 @@ pub(super) fn check_count(paths: &[String]) -> Result<()> {
     Ok(())
 }
 
+/// Reads one list from the temporary file. The error is the reason that the user is shown.
 fn read(file: &File, within: Option<&Range<u64>>) -> Result<Vec<u8>, String> {
     let within = within.ok_or("the browser cannot read it")?;
     let length = (within.end - within.start) as usize;

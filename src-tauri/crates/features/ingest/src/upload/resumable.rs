@@ -1,8 +1,11 @@
-//! Uploads that continue after an interruption.
+//! Uploads that continue after an interruption, as the tus protocol needs them.
 //!
-//! Each has two files in `uploads/`: the bytes so far, and a record with the number of them that are synced. A crash
-//! can leave more bytes than that, which are cut off. A complete upload is stored like any other. Its record stays for
-//! a day, so that a client that missed the last answer does not send the file again.
+//! Each upload has two files in `uploads/`: `ID.part` with the bytes so far, and the record `ID.json`, which says how
+//! many of them are synced to disk. A client is told only that number, so it never skips bytes that a crash has lost. A
+//! crash can leave more bytes than that, and they are cut off.
+//!
+//! A complete upload is stored like any other. Its record stays for a day, so that a client that missed the last answer
+//! does not send the file again.
 
 use std::collections::HashMap;
 use std::io::{self, SeekFrom};
@@ -52,7 +55,7 @@ pub enum ResumeError {
     /// It never existed, was cancelled or has expired.
     #[error("there is no upload with the id {0}, or it has expired: start it again")]
     Unknown(UploadId),
-    /// The client continues at another place.
+    /// The client wants to continue at another offset than the stored one.
     #[error("this upload has {stored} bytes, not {given}: continue it at {stored}")]
     OtherOffset {
         /// What is stored.
@@ -87,11 +90,11 @@ impl ResumeError {
 pub struct Progress {
     /// The size of the whole file in bytes.
     pub length: u64,
-    /// How many bytes are safe.
+    /// How many bytes are synced to disk. The client continues there.
     pub offset: u64,
     /// The id of the photo in hex, once it is in the library.
     pub photo: Option<String>,
-    /// What the client said about the upload, in its own words.
+    /// The metadata that the client has sent with the upload, unchanged.
     pub note: Option<String>,
     name: String,
     modified: Option<SystemTime>,
@@ -99,30 +102,32 @@ pub struct Progress {
     import: Option<ImportId>,
     #[serde(default)]
     sender: Option<SenderId>,
-    /// The sender's scope. 088a1b0 knew only `phone`, and wrote none.
+    /// The sender's scope. Release 0.2 knew only `phone`, and wrote none.
     scope: Option<Scope>,
     uploader: Option<SenderId>,
-    /// Whether a person sends it who has no key for hidden photos.
+    /// Whether the origin is [`Origin::PersonWithoutKey`].
     #[serde(default)]
     lacks_key: bool,
 }
 
-/// The uploads that requests work on.
+/// The locks of the uploads that requests are working on.
 #[derive(Default)]
-pub(crate) struct Active(Mutex<HashMap<UploadId, Weak<Turns>>>);
+pub(crate) struct Active(Mutex<HashMap<UploadId, Weak<UploadLock>>>);
 
+/// Lets one request at a time work on an upload, and tells that request when a newer one has arrived.
 #[derive(Default)]
-struct Turns {
+struct UploadLock {
     lock: Arc<tokio::sync::Mutex<()>>,
-    /// Number of requests that have asked for a turn.
-    asked: watch::Sender<u64>,
+    /// The number of requests that have asked for the lock.
+    requests: watch::Sender<u64>,
 }
 
 /// One request's exclusive use of an upload.
-struct Turn {
+struct UploadGuard {
     ingest: Ingest,
     id: UploadId,
-    turns: Arc<Turns>,
+    upload_lock: Arc<UploadLock>,
+    /// This request's number. Once [`UploadLock::requests`] differs from it, a newer request is waiting.
     number: u64,
     _locked: OwnedMutexGuard<()>,
 }
@@ -146,11 +151,11 @@ pub async fn create(
         let empty = kinfolio_stores::OriginalError::Empty { path: about.name };
         return Err(ingest.original_error(empty));
     }
-    // Only a check: an upload that is never continued must not keep others out for a day.
+    // The room is only checked and not reserved, because an abandoned upload would keep others out for a day.
     drop(space::reserve(ingest, length).await?);
-    let turn = Turn::take(ingest, UploadId(random())).await;
+    let guard = UploadGuard::take(ingest, UploadId(random())).await;
     let folder = fs::create_dir_all(ingest.layout().uploads()).await;
-    folder.map_err(|error| turn.failed(error))?;
+    folder.map_err(|error| guard.failed(error))?;
     let progress = Progress {
         length,
         offset: 0,
@@ -170,19 +175,20 @@ pub async fn create(
         uploader: about.origin.uploader(),
         lacks_key: about.origin == Origin::PersonWithoutKey,
     };
-    turn.save(&progress).await?;
-    Ok(turn.id)
+    guard.save(&progress).await?;
+    Ok(guard.id)
 }
 
-/// How far an upload is. A request that still sends bytes is stopped first.
+/// Returns how far an upload is. A request that still sends bytes is stopped first. If all bytes are there but the file
+/// is not in the library yet, it is stored now.
 ///
 /// # Errors
 /// It is unknown, or it is complete and cannot be stored.
 pub async fn progress(ingest: &Ingest, id: UploadId) -> Result<Progress, ResumeError> {
     let here = ingest.clone();
     uninterrupted(ingest.tasks(), async move {
-        let turn = Turn::take(&here, id).await;
-        turn.finish(turn.load().await?).await
+        let guard = UploadGuard::take(&here, id).await;
+        guard.finish(guard.load().await?).await
     })
     .await
 }
@@ -202,8 +208,8 @@ where
 {
     let here = ingest.clone();
     uninterrupted(ingest.tasks(), async move {
-        let turn = Turn::take(&here, id).await;
-        let mut progress = turn.load().await?;
+        let guard = UploadGuard::take(&here, id).await;
+        let mut progress = guard.load().await?;
         if progress.offset != offset {
             let stored = progress.offset;
             let given = offset;
@@ -212,9 +218,9 @@ where
         if progress.offset < progress.length {
             let _reserved = space::reserve(&here, progress.length - offset).await?;
             let _permit = here.power().begin(Work::Transfer);
-            turn.receive(&mut progress, bytes).await?;
+            guard.receive(&mut progress, bytes).await?;
         }
-        turn.finish(progress).await
+        guard.finish(progress).await
     })
     .await
 }
@@ -224,12 +230,12 @@ where
 /// # Errors
 /// It is unknown, or cannot be deleted.
 pub async fn cancel(ingest: &Ingest, id: UploadId) -> Result<(), ResumeError> {
-    let turn = Turn::take(ingest, id).await;
-    turn.load().await?;
-    Ok(turn.delete().await?)
+    let guard = UploadGuard::take(ingest, id).await;
+    guard.load().await?;
+    Ok(guard.delete().await?)
 }
 
-/// Finishes the work even if the client disconnects.
+/// Runs `work` in a task of its own, so that it finishes even if the client disconnects.
 async fn uninterrupted<F>(tasks: &Tasks, work: F) -> Result<Progress, ResumeError>
 where
     F: Future<Output = Result<Progress, ResumeError>> + Send + 'static,
@@ -238,26 +244,27 @@ where
     done.map_err(|_| LibraryError::Closing)?
 }
 
-impl Turn {
-    /// A client that continues has given up its earlier request, whose connection may still look open.
+impl UploadGuard {
+    /// Asks the request that is receiving bytes to stop, and waits for the lock. A client that sends a new request has
+    /// given up its earlier one, whose connection may still look open.
     async fn take(ingest: &Ingest, id: UploadId) -> Self {
-        let turns = {
+        let upload_lock = {
             let mut active = ingest.state.uploads.0.lock();
-            active.retain(|_, turns| turns.strong_count() > 0);
-            let turns = active.get(&id).and_then(Weak::upgrade).unwrap_or_default();
-            active.insert(id, Arc::downgrade(&turns));
-            turns
+            active.retain(|_, upload_lock| upload_lock.strong_count() > 0);
+            let upload_lock = active.get(&id).and_then(Weak::upgrade).unwrap_or_default();
+            active.insert(id, Arc::downgrade(&upload_lock));
+            upload_lock
         };
         let mut number = 0;
-        turns.asked.send_modify(|asked| {
-            *asked += 1;
-            number = *asked;
+        upload_lock.requests.send_modify(|requests| {
+            *requests += 1;
+            number = *requests;
         });
         Self {
             ingest: ingest.clone(),
             id,
-            _locked: Arc::clone(&turns.lock).lock_owned().await,
-            turns,
+            _locked: Arc::clone(&upload_lock.lock).lock_owned().await,
+            upload_lock,
             number,
         }
     }
@@ -304,7 +311,7 @@ impl Turn {
         Ok(())
     }
 
-    /// Ends an upload whose file has lost bytes that were acknowledged, so that the client starts again.
+    /// Deletes an upload whose file has lost bytes that were acknowledged, so that the client starts again.
     async fn check_length(&self, file: &File, progress: &Progress) -> Result<(), ResumeError> {
         let metadata = file.metadata().await.map_err(|error| self.failed(error))?;
         if metadata.len() < progress.offset {
@@ -314,6 +321,8 @@ impl Turn {
         Ok(())
     }
 
+    /// Appends `bytes` to the file, and advances `progress` as they are synced. If the stream breaks or a newer request
+    /// arrives, the bytes so far are still synced before the error is returned.
     async fn receive(
         &self,
         progress: &mut Progress,
@@ -324,15 +333,16 @@ impl Turn {
         let file = options.create(true).truncate(false).write(true);
         let mut file = file.open(self.path("part")).await.map_err(failed)?;
         self.check_length(&file, progress).await?;
+        // This cuts off bytes that were written but not acknowledged before a crash.
         file.set_len(progress.offset).await.map_err(failed)?;
         let mut written = file.seek(SeekFrom::End(0)).await.map_err(failed)?;
-        let mut asked = self.turns.asked.subscribe();
+        let mut requests = self.upload_lock.requests.subscribe();
         let closing = self.ingest.tasks().closing();
         let broken = |detail: String| Err(LibraryError::UploadBroken { detail });
         let ended = loop {
             let piece = tokio::select! {
                 piece = bytes.next() => piece,
-                _ = asked.wait_for(|asked| *asked != self.number) => break broken("another request continues it".to_owned()),
+                _ = requests.wait_for(|count| *count != self.number) => break broken("another request continues it".to_owned()),
                 () = closing.cancelled() => break Err(LibraryError::Closing),
             };
             let piece = match piece {
@@ -353,6 +363,7 @@ impl Turn {
         Ok(ended?)
     }
 
+    /// Syncs the file, and only then saves the new offset.
     async fn sync(&self, file: &mut File, progress: &mut Progress, written: u64) -> Result<()> {
         file.flush().await.map_err(|error| self.failed(error))?;
         file.sync_data().await.map_err(|error| self.failed(error))?;
@@ -360,7 +371,7 @@ impl Turn {
         self.save(progress).await
     }
 
-    /// Stores a complete upload in the library. Doing that twice adds the photo once.
+    /// Stores the upload in the library if it is complete. Doing that twice, as after a crash, adds the photo once.
     async fn finish(&self, mut progress: Progress) -> Result<Progress, ResumeError> {
         if progress.offset < progress.length || progress.photo.is_some() {
             return Ok(progress);
@@ -395,7 +406,7 @@ impl Turn {
     }
 }
 
-/// Deletes uploads that have not changed for a day.
+/// The worker that deletes uploads that have not changed for a day.
 pub(crate) struct Expiring;
 
 impl Worker<Ingest> for Expiring {
@@ -423,7 +434,7 @@ impl Worker<Ingest> for Expiring {
             Ok(changed)
         });
         for id in expired.await?.into_keys() {
-            Turn::take(ingest, id).await.delete().await?;
+            UploadGuard::take(ingest, id).await.delete().await?;
         }
         Ok(Next::After(KEPT / 24))
     }

@@ -1,4 +1,7 @@
-//! Reserves disk space for running uploads, so that several cannot count on the same free bytes.
+//! Reserves disk space for running uploads, so that several uploads cannot count on the same free bytes.
+//!
+//! Otherwise ten guests who each send a video of 1 GB could all see 2 GB free, and fill the library's disk together.
+//! Reservations are only in memory, and end when they are dropped.
 
 use std::sync::{Arc, Weak};
 
@@ -9,13 +12,17 @@ use tokio::sync::{Mutex, MutexGuard};
 
 use crate::Ingest;
 
-/// On a small disk, the household's own uploads leave only one of this many parts free.
+/// The household's own uploads leave [`FREE_BYTES_MIN`] free, or the disk's size divided by this number if that is
+/// less.
 const SMALL_DISK_PARTS: u64 = 20;
 
-/// The library's disk at one moment. Nobody else reserves space until this is dropped.
+/// The room on the library's disk at one moment. No other upload can reserve space until this is dropped.
 pub struct Space<'a> {
+    /// The locked list of reservations.
     all: MutexGuard<'a, Vec<Weak<Reservation>>>,
+    /// The reservations that were alive before the disk was measured.
     running: Vec<Reservation>,
+    /// The free bytes that no upload has reserved.
     unreserved: u64,
     total: u64,
 }
@@ -30,13 +37,14 @@ pub struct Reservation {
 pub(crate) type Reservations = Mutex<Vec<Weak<Reservation>>>;
 
 impl<'a> Space<'a> {
-    /// Reads the reservations, and then measures. An upload that ends in between counts twice, and is never missed.
+    /// Reads the reservations, and then measures the disk. In this order, an upload that ends in between counts twice,
+    /// and is never missed.
     ///
     /// # Errors
     /// The disk cannot be measured.
     pub async fn measure(ingest: &'a Ingest) -> Result<Self> {
         let mut all = ingest.state.reservations.lock().await;
-        all.retain(|one| one.strong_count() > 0);
+        all.retain(|reservation| reservation.strong_count() > 0);
         let running: Vec<_> = all
             .iter()
             .filter_map(Weak::upgrade)
@@ -47,7 +55,7 @@ impl<'a> Space<'a> {
             .tasks()
             .blocking(move || fs4::statvfs(&root).doing("measure", &root))
             .await?;
-        let reserved = running.iter().map(|one| one.bytes).sum();
+        let reserved = running.iter().map(|reservation| reservation.bytes).sum();
         Ok(Self {
             all,
             running,
@@ -63,8 +71,11 @@ impl<'a> Space<'a> {
 
     /// The bytes that running uploads have reserved for an import.
     pub fn reserved_for(&self, import: ImportId) -> u64 {
-        let own = self.running.iter().filter(|one| one.import == Some(import));
-        own.map(|one| one.bytes).sum()
+        let own = self
+            .running
+            .iter()
+            .filter(|reservation| reservation.import == Some(import));
+        own.map(|reservation| reservation.bytes).sum()
     }
 
     /// Reserves bytes until the result is dropped.

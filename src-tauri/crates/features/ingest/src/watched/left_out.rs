@@ -1,4 +1,7 @@
-//! What is in a watched folder now and is not imported.
+//! Lists what is in a watched folder now and is not imported, with the reasons, for the folder's status.
+//!
+//! The entries are kept by directory, because the scanner lists one directory at a time and then replaces its entries.
+//! All files are counted, but only [`FIRST_MAX`] are named.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
@@ -10,8 +13,9 @@ use crate::file_list::{Entry, FIRST_MAX, FileList};
 
 #[derive(Default)]
 pub(super) struct LeftOut {
-    /// The number of such files in each folder, and some of them.
+    /// For each directory: the number of files that are left out, and the entries of those that are named.
     by_folder: BTreeMap<PathBuf, (u64, Vec<Entry>)>,
+    /// The number of named entries in all directories.
     listed: usize,
 }
 
@@ -28,7 +32,7 @@ impl LeftOut {
         }
     }
 
-    /// Forgets the files directly in a folder.
+    /// Forgets the files directly in `folder`, but not those in its subfolders.
     pub(super) fn forget(&mut self, folder: &Path) {
         self.listed -= self
             .by_folder

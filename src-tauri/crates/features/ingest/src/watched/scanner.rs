@@ -1,8 +1,12 @@
 //! Finds the files of a watched folder that are new and no longer change.
 //!
-//! It needs no events from the system, which network shares do not send. Each look compares the times of the folders,
-//! and lists only those that have changed. From time to time it lists all, because a file can change without its
-//! folder. It never compares the times of files with this device's clock: a share has a clock of its own.
+//! A file that is still being copied must not be imported, or half a photo would enter the library. So a new file waits
+//! until its size and modification time have stayed the same for [`SETTLE_TIME`], and until its end is there.
+//!
+//! The scanner needs no events from the system, which network shares do not send. Each scan compares the modification
+//! times of the directories, and lists only those that have changed. From time to time it lists all, because a file can
+//! change without its directory. It never compares a file's time with this device's clock, because a share has a clock
+//! of its own.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
@@ -27,28 +31,33 @@ use tokio::time::Instant;
 use super::seen::{self, Fingerprint, Seen};
 
 /// A file is imported when it has not changed for this long. Some file systems count time in steps of two seconds.
-const SETTLED: Duration = Duration::from_secs(3);
+const SETTLE_TIME: Duration = Duration::from_secs(3);
 
-/// The same for a file whose end is missing. By then it is damaged, not slow.
-const ABANDONED: Duration = Duration::from_secs(24 * 3600);
+/// A file whose end is missing is imported when it has not changed for this long. By then it is damaged, and not slow.
+const ABANDONED_TIME: Duration = Duration::from_secs(24 * 3600);
 
 /// The pause before a file that was incomplete or unreadable is read again, unless it changes.
 const RETRY: Duration = Duration::from_secs(60);
 
-/// All folders are listed after this time, or after this many times as long as that took.
-const FULL_LOOK: (Duration, u32) = (Duration::from_secs(30), 1000);
+/// The shortest pause between two scans that list all directories.
+const FULL_SCAN_PAUSE_MIN: Duration = Duration::from_secs(30);
+/// That pause is this many times as long as the last full scan took, if that is longer.
+const REST_PER_FULL_SCAN: u32 = 1000;
 
-/// Files in one import. Its lists must keep all of them in memory.
+/// The most files in one import. This must stay below `FIRST_MAX`, because [`Scanner::imported`] sees only that many of
+/// the import's rejected files.
 const BATCH: usize = 500;
 
+/// A file that is not imported yet.
 struct Waiting {
     fingerprint: Fingerprint,
-    /// Since when it has this fingerprint.
+    /// Since when the file has had this fingerprint.
     since: Instant,
-    /// When it is read next.
+    /// When the file is read next.
     due: Instant,
+    /// Why the last attempt to read or import the file has failed.
     trouble: Option<Message>,
-    /// Whether it was imported as it is.
+    /// Whether the file was imported before, and is imported again because a sidecar or a list has arrived.
     is_again: bool,
 }
 
@@ -57,30 +66,32 @@ impl Waiting {
         Self {
             fingerprint,
             since: now,
-            due: now + SETTLED,
+            due: now + SETTLE_TIME,
             trouble: None,
             is_again: false,
         }
     }
 }
 
+/// The state of the scans of one watched folder. Its methods block.
 pub(super) struct Scanner {
     root: PathBuf,
     /// The library's own folder, canonical.
     library: PathBuf,
     seen_file: PathBuf,
-    /// Files that were imported or are no photos; `None` before the first look.
+    /// The files that were imported or left out. `None` until they are first needed.
     seen: Option<Seen>,
-    /// The time of each folder, and until when it is listed although that stays the same.
+    /// For each directory: its modification time, and until when it is listed even if that time stays the same.
     folders: HashMap<PathBuf, (Option<SystemTime>, Option<Instant>)>,
-    /// The folders by their canonical paths, so that none is read twice through links.
+    /// The directories by their canonical paths, so that none is read twice through symbolic links.
     real: HashMap<PathBuf, PathBuf>,
+    /// The directories that cannot be listed, with the reasons.
     unreadable: BTreeMap<PathBuf, Message>,
     pub(super) left_out: LeftOut,
-    /// The new files that are no photos although their names say so, until the caller takes them.
+    /// New files that have the name of a photo but are none, and so may be damaged. The caller takes them.
     pub(super) unlike_their_names: Vec<PathBuf>,
     waiting: BTreeMap<PathBuf, Waiting>,
-    next_full_look: Option<Instant>,
+    next_full_scan: Option<Instant>,
     is_missing: bool,
 }
 
@@ -97,7 +108,7 @@ impl Scanner {
             left_out: LeftOut::default(),
             unlike_their_names: Vec::new(),
             waiting: BTreeMap::new(),
-            next_full_look: None,
+            next_full_scan: None,
             is_missing: false,
         }
     }
@@ -123,20 +134,20 @@ impl Scanner {
             .collect()
     }
 
-    /// Returns files to import. They are returned again until [`Scanner::imported`] is called. `is_read` says which
-    /// new files need no import.
-    pub(super) fn look(&mut self, now: Instant, is_read: &dyn Fn(&Path) -> bool) -> Vec<PathBuf> {
+    /// Scans the folder, and returns the files that are ready to be imported. They are returned again until
+    /// [`Scanner::imported`] is called. `is_read` says which new files need no import.
+    pub(super) fn scan(&mut self, now: Instant, is_read: &dyn Fn(&Path) -> bool) -> Vec<PathBuf> {
         if !self.root.is_dir() {
             self.note_missing();
             return Vec::new();
         }
         self.is_missing = false;
-        let began = Instant::now();
-        let is_full = self.next_full_look.is_none_or(|next| next <= now);
+        let started_at = Instant::now();
+        let is_full = self.next_full_scan.is_none_or(|next| next <= now);
         let mut folders: Vec<_> = self.folders.keys().cloned().collect();
         folders.extend((!self.folders.contains_key(&self.root)).then(|| self.root.clone()));
         while let Some(folder) = folders.pop() {
-            let listed = self.look_at_folder(&folder, is_full, now, &mut folders);
+            let listed = self.scan_folder(&folder, is_full, now, &mut folders);
             match listed {
                 Ok(()) => drop(self.unreadable.remove(&folder)),
                 Err(error) if error.kind() == io::ErrorKind::NotFound => {
@@ -151,24 +162,27 @@ impl Scanner {
             }
         }
         if is_full {
-            self.next_full_look = Some(now + FULL_LOOK.0.max(began.elapsed() * FULL_LOOK.1));
+            self.next_full_scan =
+                Some(now + FULL_SCAN_PAUSE_MIN.max(started_at.elapsed() * REST_PER_FULL_SCAN));
         }
         self.ready(now, is_read)
     }
 
-    /// Forgets what the folder had, because it is not there now.
+    /// Notes that the watched folder is not there. The next scan that finds it lists all directories again.
     pub(super) fn note_missing(&mut self) {
         self.is_missing = true;
         (
             self.folders,
             self.waiting,
             self.unreadable,
-            self.next_full_look,
+            self.next_full_scan,
             self.left_out,
         ) = Default::default();
     }
 
-    fn look_at_folder(
+    /// Lists one directory if it may have changed, or if the scan `is_full`. New files begin to wait, and new
+    /// subdirectories are added to `new`.
+    fn scan_folder(
         &mut self,
         folder: &Path,
         is_full: bool,
@@ -178,8 +192,9 @@ impl Scanner {
         let time = fs::metadata(folder)?.modified().ok();
         let (known, until) = self.folders.entry(folder.to_owned()).or_default();
         if *known != time || time.is_none() {
-            // A further change can have the same time.
-            (*known, *until) = (time, Some(now + SETTLED));
+            // A further change within the same tick of the file system's clock would keep this time, so the directory
+            // is listed for a while longer.
+            (*known, *until) = (time, Some(now + SETTLE_TIME));
         } else if until.take_if(|until| *until <= now).or(*until).is_none() && !is_full {
             return Ok(());
         }
@@ -212,6 +227,7 @@ impl Scanner {
                 continue;
             };
             if let Some(reason) = self.seen().why_left_out(&fingerprint) {
+                // `NO_PHOTO` is stored for all reasons that the file itself shows, so the exact one is looked up again.
                 let reason = if reason.0 == messages::NO_PHOTO.0 {
                     arriving::why_left_out(&path)
                 } else {
@@ -219,7 +235,8 @@ impl Scanner {
                 };
                 self.left_out.add(&path, reason);
             } else if self.seen().contains(&fingerprint) {
-                // 088a1b0 has not noted which files it left out.
+                // Release 0.2 stored the same fingerprint for imported and left-out files, so the file itself has to
+                // tell.
                 if !has_media_name(&path)
                     && !is_online_only(&path)
                     && arriving::look_at(&path, &path).ok() == Some(Arrival::Other)
@@ -235,6 +252,7 @@ impl Scanner {
         Ok(())
     }
 
+    /// Returns why a subdirectory is not scanned. Otherwise this remembers its canonical path and returns `None`.
     fn why_not_entered(&mut self, folder: &Path) -> Option<Message> {
         let real = fs::canonicalize(folder).ok()?;
         let root = fs::canonicalize(&self.root).ok()?;
@@ -257,6 +275,8 @@ impl Scanner {
         None
     }
 
+    /// Checks the waiting files, and returns those that are ready to be imported. Files that turn out to need no import
+    /// stop waiting and count as seen.
     fn ready(&mut self, now: Instant, is_read: &dyn Fn(&Path) -> bool) -> Vec<PathBuf> {
         let mut ready = Vec::new();
         let mut others = Vec::new();
@@ -264,7 +284,8 @@ impl Scanner {
             .waiting
             .keys()
             .filter(|path| arriving::is_list_of_photos(path));
-        // Photos wait while the list beside them is being written.
+        // Photos wait while a list beside them, such as iCloud's `Photo Details.csv`, is being written. The list may
+        // say that they are hidden.
         let with_new_list: BTreeSet<_> = lists
             .filter_map(|list| Some(list.parent()?.to_owned()))
             .collect();
@@ -294,12 +315,13 @@ impl Scanner {
                                 arrived_lists.push(path);
                             } else if is_sidecar(&path) {
                                 sidecars.insert(path);
-                            } else if without_endings(&path).any(|one| has_media_name(&one)) {
+                            } else if without_endings(&path).any(|shorter| has_media_name(&shorter))
+                            {
                                 self.unlike_their_names.push(path);
                             }
                             continue;
                         }
-                        Ok(Arrival::Incomplete) if now - file.since < ABANDONED => {
+                        Ok(Arrival::Incomplete) if now - file.since < ABANDONED_TIME => {
                             (file.due, file.trouble) =
                                 (now + RETRY, Some(messages::END_MISSING.into()));
                         }
@@ -318,16 +340,18 @@ impl Scanner {
             let photos = files.map(|file| file.path());
             self.import_again(photos.filter(|path| has_media_name(path)), now);
         }
+        // A new or changed sidecar is read by importing its photo again.
         for folder in BTreeSet::from_iter(sidecars.iter().filter_map(|path| path.parent())) {
             let pairs = xmp_sidecars(folder).into_iter();
-            let changed = pairs.filter(|(_, own)| own.iter().any(|one| sidecars.contains(one)));
+            let changed =
+                pairs.filter(|(_, own)| own.iter().any(|sidecar| sidecars.contains(sidecar)));
             self.import_again(changed.map(|(photo, _)| photo), now);
         }
         self.seen().add(&others);
         ready
     }
 
-    /// Imports those of the files again that were imported, because more is known about them now.
+    /// Queues those of the files again that were imported before, because a sidecar or a list now says more about them.
     fn import_again(&mut self, paths: impl Iterator<Item = PathBuf>, now: Instant) {
         for path in paths {
             if let Some(fingerprint) = self.fingerprint(&path)
@@ -342,14 +366,15 @@ impl Scanner {
         }
     }
 
-    /// Notes that these files are in the library, except those in the two lists.
+    /// Notes the result of importing `paths`. The `rejected` files are tried again after [`RETRY`], and all others
+    /// count as seen.
     pub(super) fn imported(&mut self, paths: &[PathBuf], rejected: &[Entry], left_out: &[Entry]) {
         let mut done = Vec::new();
         for path in paths {
             let shown = escaped_path(path);
             let reason_in = |list: &[Entry]| {
                 list.iter()
-                    .find(|(one, _)| *one == shown)
+                    .find(|(listed, _)| *listed == shown)
                     .map(|(_, reason)| reason.clone())
             };
             let Some(file) = self.waiting.remove(path) else {
@@ -374,7 +399,8 @@ impl Scanner {
         self.seen().add(&done);
     }
 
-    /// `None` if it is not a regular file any more.
+    /// Hashes a file's path inside the watched folder, its size and its modification time. `None` if it is not a
+    /// regular file any more.
     fn fingerprint(&self, path: &Path) -> Option<Fingerprint> {
         let found = fs::metadata(path).ok().filter(fs::Metadata::is_file)?;
         let time = found

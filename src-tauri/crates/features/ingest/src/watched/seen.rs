@@ -1,5 +1,8 @@
-//! The files of a watched folder that were imported or are no photos. If this is lost, the photos are hashed again
-//! after a restart, and found to be known.
+//! Remembers which files of a watched folder were imported or left out, so that they are not read again after a
+//! restart.
+//!
+//! A file is known by its [`Fingerprint`], so a file that changes counts as new. Losing this list does no harm: the
+//! photos are hashed again, and found to be duplicates.
 
 use std::collections::HashSet;
 use std::fs;
@@ -10,10 +13,10 @@ use kinfolio_core::folder::files::AppendLog;
 use kinfolio_ingest_pipeline::messages;
 use kinfolio_messages::{Message, MessageText};
 
-/// The hash of a file's path, size and time.
+/// The hash of a file's path, size and modification time.
 pub(super) type Fingerprint = [u8; 16];
 
-/// Why a file is not imported, if its name does not tell. The order is stored.
+/// The reasons for leaving a file out that can be stored. Their positions are stored, so the order must not change.
 const REASONS: [MessageText; 4] = [
     messages::NO_PHOTO,
     messages::DELETED_HERE,
@@ -21,7 +24,8 @@ const REASONS: [MessageText; 4] = [
     messages::GONE_BAD,
 ];
 
-/// What is stored for a file that was left out: its fingerprint, changed by the number of the reason.
+/// What is stored for a file that was left out: its fingerprint, with the number of the reason mixed into the first
+/// byte. So one set holds both the files and their reasons. A reason that is not in [`REASONS`] counts as the first.
 pub(super) fn left_out(mut fingerprint: Fingerprint, reason: &Message) -> Fingerprint {
     fingerprint[0] ^= 1 + REASONS
         .iter()
@@ -32,11 +36,12 @@ pub(super) fn left_out(mut fingerprint: Fingerprint, reason: &Message) -> Finger
 
 pub(super) struct Seen {
     fingerprints: HashSet<Fingerprint>,
+    /// `None` if the log cannot be opened. The fingerprints are then only kept in memory.
     log: Option<AppendLog>,
 }
 
 impl Seen {
-    /// 088a1b0 has written bare fingerprints to `path`. Newer ones are in a log beside it.
+    /// Reads the fingerprints. Release 0.2 wrote them to `path` itself, and later releases use a log beside that file.
     pub(super) fn read(path: &Path) -> Self {
         let mut fingerprints = HashSet::new();
         let mut take = |bytes: &[u8]| fingerprints.extend(bytes.as_chunks().0.iter().copied());
@@ -45,10 +50,12 @@ impl Seen {
         Self { fingerprints, log }
     }
 
+    /// Whether a file was seen, and stored without a reason for leaving it out.
     pub(super) fn contains(&self, fingerprint: &Fingerprint) -> bool {
         self.fingerprints.contains(fingerprint)
     }
 
+    /// The stored reason, if the file with this fingerprint was left out.
     pub(super) fn why_left_out(&self, fingerprint: &Fingerprint) -> Option<MessageText> {
         REASONS
             .into_iter()
@@ -65,8 +72,9 @@ impl Seen {
         }
     }
 
+    /// Deletes the stored fingerprints of a folder that is no longer watched.
     pub(super) fn delete(path: &Path) {
-        // At worst, they take a little room.
+        // If this fails, the files only take a little room.
         let _ = [path, &path.with_extension("log")].map(files::remove_file);
     }
 }

@@ -1,4 +1,7 @@
-//! The last part of an import: the previews of the photos that it has recorded without them.
+//! The last step of an import: draws the previews of the photos that it has recorded without them.
+//!
+//! `drawing.rs` explains why previews are postponed, and draws them. This module chooses the order and reports the
+//! progress.
 
 use std::cmp::Reverse;
 use std::collections::HashSet;
@@ -12,7 +15,7 @@ use super::Import;
 use crate::{drawing, messages};
 
 impl Import<'_> {
-    /// Draws them in the order of the timeline, and adds what went wrong to the receipt.
+    /// Draws the postponed previews, newest photo first as in the timeline, and adds the warnings to the receipt.
     pub(super) async fn draw_previews(&mut self, mut summary: Summary) -> Result<Summary> {
         if self.undrawn.is_empty() {
             return Ok(summary);
@@ -28,11 +31,12 @@ impl Import<'_> {
         let photos = sorted.await?;
         let of = paths.len() as u64;
         let mut left: HashSet<_> = paths.keys().copied().collect();
-        let counted = drawing::after_those_looked_at(ingest, photos.into_iter()).map_while(|id| {
+        // The iterator advances whenever a thread is free, so it also reports the progress and notices a cancellation.
+        let counted = drawing::viewed_first(ingest, photos.into_iter()).map_while(|id| {
             let done = of - left.len() as u64;
             left.remove(&id);
             self.change(|job| (job.previews, job.current) = (Some(Progress { done, of }), None));
-            self.tell(done == 0);
+            self.send_progress(done == 0);
             (!cancel.is_cancelled()).then_some(id)
         });
         let closing = ingest.tasks().closing();

@@ -1,5 +1,7 @@
-//! Pauses an import if its card, disk or folder is removed, or a restored device cannot read its
-//! backup, and continues when it is back.
+//! Pauses an import while its card, disk or folder is removed, or while a restored device cannot read its backup.
+//!
+//! If somebody pulls out a card halfway, the remaining files fail to open or are never listed. Ending the import then
+//! would give a receipt that lacks photos. So the import waits, and starts again when the card is back.
 
 use std::collections::BTreeSet;
 use std::path::PathBuf;
@@ -20,27 +22,30 @@ use crate::import::JobState;
 use crate::import::source_snapshot::Gone;
 use crate::messages;
 
-/// Time between checks whether the card or folder is back, and whether the user has given the
-/// import up.
-const LOOK_EVERY: Duration = Duration::from_secs(1);
-const LISTEN_EVERY: Duration = Duration::from_millis(100);
+/// The pause between two checks of whether the card, folder or backup is back.
+const CHECK_INTERVAL: Duration = Duration::from_secs(1);
+/// The pause between two checks of whether the user has given the import up.
+const CANCEL_CHECK_INTERVAL: Duration = Duration::from_millis(100);
 
 /// How long the system may take to notice that a disk was unplugged, after the first file that
 /// cannot be read.
 const UNPLUGGED_TIME: Duration = Duration::from_secs(3);
 
-/// Why the wait for a card ended.
-pub(super) enum Waited {
+/// Why a wait has ended.
+pub(super) enum WaitOutcome {
+    /// The card, folder or backup is there again.
     Back,
     GivenUp,
     Closing,
 }
 
 impl Import<'_> {
-    /// The paths that are gone and were not completely read. Files that could not be read for this
-    /// reason are no longer counted as rejected.
-    pub(super) async fn gone(&mut self) -> Vec<Gone> {
-        let mut gone = self.look().await;
+    /// Returns the paths that are gone and were not completely read. The import has to wait for those.
+    ///
+    /// The rejected files below a path that is gone leave the receipt, because they are read again when the path is
+    /// back.
+    pub(super) async fn paths_to_wait_for(&mut self) -> Vec<Gone> {
+        let mut gone = self.missing_paths().await;
         let rejected = self.publisher.borrow().rejected.clone();
         if gone.is_empty()
             && rejected
@@ -49,12 +54,15 @@ impl Import<'_> {
                 .any(|(_, reason)| is_unreadable(reason))
         {
             sleep(UNPLUGGED_TIME).await;
-            gone = self.look().await;
+            gone = self.missing_paths().await;
         }
         if gone.is_empty() {
             return gone;
         }
-        let roots: Vec<_> = gone.iter().map(|one| escaped_path(&one.path)).collect();
+        let roots: Vec<_> = gone
+            .iter()
+            .map(|source| escaped_path(&source.path))
+            .collect();
         let mut others = FileList::default();
         let scratch = self.ingest.layout().scratch();
         let sorted = block_in_place(|| {
@@ -67,24 +75,29 @@ impl Import<'_> {
                 )
             })
         });
+        // If the list of rejected files cannot be read, it is unknown which paths are complete, so all are awaited.
         if sorted.is_ok() {
             self.change(|job| job.rejected = others);
-            gone.retain(|one| self.unread.contains(&escaped_path(&one.path)));
+            gone.retain(|source| self.unread.contains(&escaped_path(&source.path)));
         }
         gone
     }
 
-    pub(super) async fn look(&self) -> Vec<Gone> {
-        let seen = self.plan.seen.clone();
+    /// Returns all of the import's paths that are gone now, whether or not they were read.
+    pub(super) async fn missing_paths(&self) -> Vec<Gone> {
+        let snapshot = self.plan.snapshot.clone();
         let paths = self.plan.paths.clone();
-        let look = self.ingest.tasks().blocking(move || Ok(seen.gone(&paths)));
+        let find = self
+            .ingest
+            .tasks()
+            .blocking(move || Ok(snapshot.gone(&paths)));
         // This fails only while the library closes.
-        look.await.unwrap_or_default()
+        find.await.unwrap_or_default()
     }
 
     /// Waits until at least one of the missing paths is back.
-    pub(super) async fn wait_for(&mut self, gone: Vec<Gone>) -> Waited {
-        let tops: BTreeSet<_> = gone.iter().map(|one| one.top.clone()).collect();
+    pub(super) async fn wait_for(&mut self, gone: Vec<Gone>) -> WaitOutcome {
+        let tops: BTreeSet<_> = gone.iter().map(|source| source.top.clone()).collect();
         let names: Vec<_> = tops.iter().map(|top| escaped_path(top)).collect();
         tracing::warn!(
             paths = names.join(", "),
@@ -94,20 +107,21 @@ impl Import<'_> {
         self.note_waiting(tops.into_iter().collect(), note);
         let back = async {
             loop {
-                // Another card may be missing too, but was read completely.
-                let missing = self.look().await;
-                let is_missing = |one: &Gone| missing.iter().any(|other| other.path == one.path);
+                // Only the paths in `gone` matter. Another card may be missing too, but was read completely.
+                let missing = self.missing_paths().await;
+                let is_missing =
+                    |source: &Gone| missing.iter().any(|other| other.path == source.path);
                 if !gone.iter().all(is_missing) {
                     break;
                 }
-                sleep(LOOK_EVERY).await;
+                sleep(CHECK_INTERVAL).await;
             }
         };
         self.wait_until(back).await
     }
 
     /// Waits until a restored device can check with its backup whether it may write.
-    pub(super) async fn wait_for_backup(&mut self) -> Waited {
+    pub(super) async fn wait_for_backup(&mut self) -> WaitOutcome {
         let backup = self
             .ingest
             .copies()
@@ -125,37 +139,39 @@ impl Import<'_> {
             while let Err(error) = self.ingest.node().begin_restored_epoch().await
                 && is_unchecked(&error)
             {
-                sleep(LOOK_EVERY).await;
+                sleep(CHECK_INTERVAL).await;
             }
         };
         self.wait_until(back).await
     }
 
+    /// Shows in the job what the import waits for.
     fn note_waiting(&mut self, waiting_for: Vec<PathBuf>, note: Message) {
         self.change(|job| {
             job.current = None;
             job.waiting_for = waiting_for;
             job.notes = vec![note];
         });
-        self.tell(true);
+        self.send_progress(true);
     }
 
-    async fn wait_until(&self, back: impl Future<Output = ()>) -> Waited {
+    /// Waits until `back` completes, the user gives the import up, or the library closes.
+    async fn wait_until(&self, back: impl Future<Output = ()>) -> WaitOutcome {
         let given_up = async {
             while !self.cancel.is_cancelled() {
-                sleep(LISTEN_EVERY).await;
+                sleep(CANCEL_CHECK_INTERVAL).await;
             }
         };
         let closing = self.ingest.tasks().closing();
         let waiting = async {
             tokio::select! {
-                () = closing.cancelled() => Waited::Closing,
-                () = given_up => Waited::GivenUp,
-                () = back => Waited::Back,
+                () = closing.cancelled() => WaitOutcome::Closing,
+                () = given_up => WaitOutcome::GivenUp,
+                () = back => WaitOutcome::Back,
             }
         };
         let waited = activity::idle(waiting).await;
-        if matches!(waited, Waited::Closing) {
+        if matches!(waited, WaitOutcome::Closing) {
             return waited;
         }
         self.change(|job| {
@@ -165,8 +181,8 @@ impl Import<'_> {
         waited
     }
 
-    /// Starts again with the first file, because it is unknown how much of a card was read. Photos
-    /// that this run has already added stay.
+    /// Resets the counts for a new run from the first file, because it is unknown how much of a card was read. Photos
+    /// that the import has already added stay, and the new run counts them again.
     pub(super) fn restart(&mut self) {
         self.resumed = true;
         self.counted.clear();
@@ -177,7 +193,7 @@ impl Import<'_> {
             (job.added, job.duplicate, job.trashed) = (0, 0, 0);
             (job.rejected, job.online_only, job.left_out) = Default::default();
         });
-        self.tell(true);
+        self.send_progress(true);
     }
 }
 
@@ -186,6 +202,7 @@ pub(super) fn needs_backup(error: &LibraryError) -> bool {
     matches!(error, LibraryError::Submit(error) if is_unchecked(error))
 }
 
+/// Whether a restored device may not write yet, because it could not reach its backup to check.
 fn is_unchecked(error: &SubmitError) -> bool {
     matches!(
         error,

@@ -18,8 +18,8 @@ fn files_are_ready_once_when_they_are_settled_and_complete() {
     };
     let mut scanner = new();
     let start = Instant::now();
-    let look = |scanner: &mut Scanner, seconds: u64| {
-        let ready = scanner.look(start + Duration::from_secs(seconds), &|_| false);
+    let scan = |scanner: &mut Scanner, seconds: u64| {
+        let ready = scanner.scan(start + Duration::from_secs(seconds), &|_| false);
         scanner.imported(&ready, &[], &[]);
         ready
     };
@@ -33,10 +33,10 @@ fn files_are_ready_once_when_they_are_settled_and_complete() {
     ] {
         fs::write(at(name), bytes).unwrap();
     }
-    assert!(look(&mut scanner, 0).is_empty() && look(&mut scanner, 2).is_empty());
-    assert_eq!(look(&mut scanner, 4), [at("deep/a.jpg")]);
+    assert!(scan(&mut scanner, 0).is_empty() && scan(&mut scanner, 2).is_empty());
+    assert_eq!(scan(&mut scanner, 4), [at("deep/a.jpg")]);
     assert!(
-        look(&mut scanner, 3600).is_empty(),
+        scan(&mut scanner, 3600).is_empty(),
         "the rest of c.jpg may still come"
     );
 
@@ -54,12 +54,12 @@ fn files_are_ready_once_when_they_are_settled_and_complete() {
 
     fs::rename(at("b.jpg.part"), at("b.jpg")).unwrap();
     fs::write(at("e.jpg"), PHOTO).unwrap();
-    assert!(look(&mut scanner, 7200).is_empty());
-    assert_eq!(look(&mut scanner, 7204), [at("b.jpg"), at("e.jpg")]);
-    assert_eq!(look(&mut scanner, 25 * 3600), [at("c.jpg")]);
+    assert!(scan(&mut scanner, 7200).is_empty());
+    assert_eq!(scan(&mut scanner, 7204), [at("b.jpg"), at("e.jpg")]);
+    assert_eq!(scan(&mut scanner, 25 * 3600), [at("c.jpg")]);
 
     let mut restarted = new();
-    assert!(look(&mut restarted, 0).is_empty() && restarted.waiting() == 0);
+    assert!(scan(&mut restarted, 0).is_empty() && restarted.waiting() == 0);
     assert_eq!(
         restarted.left_out.list().first(),
         [(escaped_path(&at("d.pdf")), messages::NO_PHOTO.into())]
