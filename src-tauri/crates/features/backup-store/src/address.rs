@@ -1,4 +1,7 @@
-//! Parses and prints a bucket's address.
+//! Parses and prints the address of a backup, such as `/media/backup` or `s3://bucket/prefix`.
+//!
+//! The printed address is recorded in the ledger and shown in errors. So parsing rejects URLs with a password or a
+//! query, which could hold a secret, and prints a path and its `file:` URL as the same text.
 
 use std::fmt;
 use std::path::PathBuf;
@@ -10,22 +13,25 @@ use url::Url;
 use crate::error::BackupStoreError;
 use crate::folder_url::{escaped, folder_at, is_of_other_system, portable};
 
-/// Longest address in bytes. The ledger repeats it in each entry about the bucket.
+/// The longest address in bytes. The ledger repeats the address in each entry about the backup.
 const ADDRESS_BYTES_MAX: usize = 100;
 
-/// A bucket's address: an absolute path, `file:///folder`, `az://container/prefix` or `s3://bucket/prefix`.
-/// Contains no secrets: those are in the variables passed to [`crate::BackupStore::open`].
+/// A backup's address: an absolute path, `file:///folder`, `az://container/prefix` or `s3://bucket/prefix`. It contains
+/// no secrets. Those are in the variables that are passed to [`crate::BackupStore::open`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Address {
-    pub(crate) place: Storage,
-    /// The prefix of all objects. Empty for the whole bucket.
+    pub(crate) storage: Storage,
+    /// The prefix of all objects. It is empty for a folder, and for a backup at the top of a bucket or container.
     pub(crate) prefix: Path,
 }
 
+/// The kind of storage that an address points to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Storage {
     Folder(PathBuf),
+    /// A container, by its name.
     Azure(String),
+    /// A bucket, by its name.
     S3(String),
 }
 
@@ -33,55 +39,57 @@ impl FromStr for Address {
     type Err = BackupStoreError;
 
     fn from_str(text: &str) -> Result<Self, BackupStoreError> {
-        let bad = |reason| BackupStoreError::BadAddress { reason };
-        let of_path = Url::from_file_path(text.trim());
-        // Parsing it again resolves `..`.
-        let url = Url::parse(of_path.as_ref().map_or(text.trim(), Url::as_str))
-            .map_err(|_| bad("it is neither the whole path of a folder, nor az://… or s3://…"))?;
+        let invalid = |reason| BackupStoreError::BadAddress { reason };
+        let file_url = Url::from_file_path(text.trim());
+        // An absolute path has become a `file:` URL. Parsing that URL again resolves `..`.
+        let url = Url::parse(file_url.as_ref().map_or(text.trim(), Url::as_str)).map_err(|_| {
+            invalid("it is neither the whole path of a folder, nor az://… or s3://…")
+        })?;
         if !url.username().is_empty() || url.password().is_some() {
-            return Err(bad(
+            return Err(invalid(
                 "it contains a user name or a password: put those in AZURE_* or AWS_* variables",
             ));
         }
         if url.query().is_some() || url.fragment().is_some() {
-            return Err(bad(
+            return Err(invalid(
                 "it contains a `?` or a `#`: put a token in AZURE_* or AWS_* variables",
             ));
         }
         if url.port().is_some() {
-            return Err(bad(
+            return Err(invalid(
                 "it contains a port: put an endpoint in AZURE_* or AWS_* variables",
             ));
         }
         let host = url.host_str().unwrap_or_default().to_owned();
         // `object_store` panics on a name that does not fit into a request.
         if host.contains(['"', '`', '{', '}']) {
-            return Err(bad("its name contains a quote or a brace"));
+            return Err(invalid("its name contains a quote or a brace"));
         }
-        let place = match (url.scheme(), host.is_empty()) {
+        let storage = match (url.scheme(), host.is_empty()) {
+            // `file://nas/photos` is a network share on Windows. Elsewhere it is a typo for `file:///nas/photos`.
             ("file", false) if !cfg!(windows) => {
-                return Err(bad("it needs three slashes: file:///folder"));
+                return Err(invalid("it needs three slashes: file:///folder"));
             }
             ("file", _) => {
-                return short(Self {
-                    place: Storage::Folder(folder_at(&url)),
+                return check_length(Self {
+                    storage: Storage::Folder(folder_at(&url)),
                     prefix: Path::default(),
                 });
             }
             ("az", false) => Storage::Azure(host),
             ("s3", false) => Storage::S3(host),
-            ("az", true) => return Err(bad("the container is missing: az://container/prefix")),
-            ("s3", true) => return Err(bad("the bucket is missing: s3://bucket/prefix")),
-            _ => return Err(bad("it must be a folder, or begin with az:// or s3://")),
+            ("az", true) => return Err(invalid("the container is missing: az://container/prefix")),
+            ("s3", true) => return Err(invalid("the bucket is missing: s3://bucket/prefix")),
+            _ => return Err(invalid("it must be a folder, or begin with az:// or s3://")),
         };
         let prefix = Path::from_url_path(url.path())
-            .map_err(|_| bad("its prefix is not a valid object name"))?;
-        short(Self { place, prefix })
+            .map_err(|_| invalid("its prefix is not a valid object name"))?;
+        check_length(Self { storage, prefix })
     }
 }
 
-/// Checks that the address is not too long for the ledger.
-fn short(address: Address) -> Result<Address, BackupStoreError> {
+/// Returns the address if its printed form has at most [`ADDRESS_BYTES_MAX`] bytes.
+fn check_length(address: Address) -> Result<Address, BackupStoreError> {
     if address.to_string().len() > ADDRESS_BYTES_MAX {
         let reason = "it is longer than 100 bytes: choose a shorter folder or prefix";
         return Err(BackupStoreError::BadAddress { reason });
@@ -91,10 +99,10 @@ fn short(address: Address) -> Result<Address, BackupStoreError> {
 
 impl fmt::Display for Address {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match &self.place {
+        match &self.storage {
             Storage::Folder(folder) => write!(f, "file://{}", escaped(&portable(folder))),
             Storage::Azure(container) => write!(f, "az://{container}"),
-            Storage::S3(backup) => write!(f, "s3://{backup}"),
+            Storage::S3(bucket) => write!(f, "s3://{bucket}"),
         }?;
         if self.prefix.as_ref().is_empty() {
             return Ok(());
@@ -105,18 +113,19 @@ impl fmt::Display for Address {
 
 impl Address {
     pub(crate) fn is_azure(&self) -> bool {
-        matches!(self.place, Storage::Azure(_))
+        matches!(self.storage, Storage::Azure(_))
     }
 
-    /// The local folder, if the bucket is one.
+    /// The local folder, or `None` for a cloud.
     pub fn folder(&self) -> Option<&std::path::Path> {
-        match &self.place {
+        match &self.storage {
             Storage::Folder(folder) => Some(folder),
             Storage::Azure(_) | Storage::S3(_) => None,
         }
     }
 
-    /// Whether it is a folder of Windows on another system, or the reverse. Here that folder has another path.
+    /// Whether this is a Windows path while this device runs another system, or the reverse. The same disk then has
+    /// another path on this device.
     pub fn is_of_other_system(&self) -> bool {
         self.folder().is_some_and(is_of_other_system)
     }

@@ -1,5 +1,7 @@
-//! Bundles of pending edits: `pending/<label><random>` in hexadecimal. The label says what is inside, so a listing
-//! tells a device which ones it needs. No name is used twice, so writers need no conditional writes and no locks.
+//! Stores bundles of pending edits. They carry changes between PCs that are never on at the same time.
+//!
+//! A bundle is named `pending/<label><random>`, in hexadecimal. The label says which edits are inside, so one listing
+//! shows a device which bundles it needs. No name is used twice, so writers need no conditional writes and no locks.
 //!
 //! In an encrypted backup the folder has a hidden name, and the names in it are encrypted.
 //!
@@ -22,35 +24,40 @@ use crate::error::BackupStoreError;
 use crate::store::BackupStore;
 
 const FOLDER: &str = "pending";
+/// The number of random bytes after the label. They keep apart two bundles with the same label.
 const RANDOM_BYTES: usize = 4;
 
 /// A bundle in the backup.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct BundleFile {
-    /// What its writer has called it.
+    /// The label that was passed to [`BackupStore::put_bundle`].
     pub label: Vec<u8>,
-    /// Its stored length in bytes.
+    /// The stored length in bytes, which includes the overhead of encryption.
     size: u64,
-    at: Path,
+    stored_name: Path,
 }
 
-/// Methods fail with the problem of the backup.
+/// Each of these methods returns an error if a request to the backup fails.
 impl BackupStore {
-    /// All bundles. Other files in their folder are left out.
+    /// Lists all bundles. Files whose names cannot be decoded or decrypted are left out.
     pub async fn bundles(&self) -> Result<Vec<BundleFile>, BackupStoreError> {
         let folder = Path::from(FOLDER);
-        let listed: Result<Vec<_>, _> =
-            self.store.list(Some(&self.at(&folder))).try_collect().await;
-        self.is_mounted()?;
+        let listed: Result<Vec<_>, _> = self
+            .store
+            .list(Some(&self.stored_name(&folder)))
+            .try_collect()
+            .await;
+        // An empty mount point also lists as empty, which must not pass for a backup without bundles.
+        self.ensure_mounted()?;
         let listed = listed.map_err(|error| self.error_writing(&folder, &error))?;
         let files = listed.into_iter().filter_map(|found| {
             let name = hex::decode(found.location.filename()?).ok()?;
-            let name = self.unseal(&folder, name.into()).ok()?;
+            let name = self.decrypt(&folder, name.into()).ok()?;
             let (label, _) = name.split_last_chunk::<RANDOM_BYTES>()?;
             Some(BundleFile {
                 label: label.to_vec(),
                 size: found.size,
-                at: found.location,
+                stored_name: found.location,
             })
         });
         Ok(files.collect())
@@ -62,29 +69,34 @@ impl BackupStore {
         label: Vec<u8>,
         bytes: Bytes,
     ) -> Result<BundleFile, BackupStoreError> {
-        self.is_mounted()?;
+        self.ensure_mounted()?;
         let folder = Path::from(FOLDER);
-        let name = self.seal(
+        let name = self.encrypt(
             &folder,
             [&label[..], &random::<RANDOM_BYTES>()].concat().into(),
         )?;
-        let at = Path::from(format!("{}/{}", self.at(&folder), hex::encode(name)));
-        let stored = self.seal(&folder, bytes)?;
-        let put = self.store.put(&at, stored.clone().into()).await;
+        let stored_name = Path::from(format!(
+            "{}/{}",
+            self.stored_name(&folder),
+            hex::encode(name)
+        ));
+        let stored = self.encrypt(&folder, bytes)?;
+        let put = self.store.put(&stored_name, stored.clone().into()).await;
         put.map_err(|error| self.error_writing(&folder, &error))?;
-        if self.read_raw(&folder, &at).await? != stored {
+        if self.read_raw(&folder, &stored_name).await? != stored {
             return Err(self.damaged(&folder, "it differs from what was just written"));
         }
-        // Otherwise it was read from another disk.
-        self.is_mounted()?;
+        // If the disk was swapped meanwhile, the read above proves nothing about this backup.
+        self.ensure_mounted()?;
         Ok(BundleFile {
             label,
             size: stored.len() as u64,
-            at,
+            stored_name,
         })
     }
 
-    /// Reads a bundle. It is [`BackupStoreError::Damaged`] if it has more than `bytes_max` or cannot be decrypted.
+    /// Reads a bundle. Fails with [`BackupStoreError::Damaged`] if it is too long for `bytes_max` or cannot be
+    /// decrypted.
     pub async fn bundle(
         &self,
         file: &BundleFile,
@@ -92,15 +104,16 @@ impl BackupStore {
     ) -> Result<Bytes, BackupStoreError> {
         let folder = Path::from(FOLDER);
         if file.size > encryption::sealed_length(bytes_max) {
-            return Err(self.damaged(&file.at, "it is too long"));
+            return Err(self.damaged(&file.stored_name, "it is too long"));
         }
-        let opened = self.unseal(&folder, self.read_raw(&folder, &file.at).await?);
-        opened.map_err(|_| self.damaged(&file.at, "it cannot be decrypted"))
+        let decrypted = self.decrypt(&folder, self.read_raw(&folder, &file.stored_name).await?);
+        decrypted.map_err(|_| self.damaged(&file.stored_name, "it cannot be decrypted"))
     }
 
     /// Deletes a bundle. Does nothing if it does not exist.
     pub async fn delete_bundle(&self, file: &BundleFile) -> Result<(), BackupStoreError> {
-        self.is_mounted()?;
-        self.delete_raw(&Path::from(FOLDER), &file.at).await
+        self.ensure_mounted()?;
+        self.delete_raw(&Path::from(FOLDER), &file.stored_name)
+            .await
     }
 }

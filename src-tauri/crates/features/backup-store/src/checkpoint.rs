@@ -1,9 +1,9 @@
-//! Checkpoints of the ledger: its state at some height, for a device that is being restored. The
-//! backup does not know their format.
+//! Stores checkpoints. A checkpoint is a copy of the catalogue at some height of the ledger, which saves a restore from
+//! replaying all blocks. This crate does not look inside.
 //!
-//! Each has a small manifest, `checkpoints/<number>`, which is created once and never deleted, so that
-//! the last one can be found without a list. Its content, `catalogues/<height>-<sha256>`, is
-//! written before the manifest, and deleted when there are newer checkpoints.
+//! A checkpoint has two objects. Its small *manifest*, `checkpoints/<number>`, is created once and never deleted, so
+//! the numbers have no gaps and the last one can be found without a listing. Its large *content*,
+//! `catalogues/<height>-<sha256>`, is written before the manifest, and is deleted when there are newer checkpoints.
 //!
 //! The manifest is JSON (`backup/checkpoint_manifest.rs`). The content begins with `kinfolio catalogue`, and its rows
 //! differ between versions (`catalog/checkpoint.rs`). It follows from the ledger, so it only shortens a restore.
@@ -14,34 +14,33 @@ use bytes::Bytes;
 use futures_util::Stream;
 use object_store::path::Path;
 
+use crate::content_addressed::{ContentObject, VerifiedStream};
 use crate::error::BackupStoreError;
-use crate::fixed::{ContentObject, Verified};
 use crate::store::BackupStore;
 
 /// Identifies the content of a checkpoint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Content {
-    /// The height of the last block in it.
+    /// The height of the last block that the checkpoint includes.
     pub height: u64,
     /// The SHA-256 of the content.
     pub sha256: [u8; 32],
-    /// Its length in bytes.
+    /// The length of the content in bytes.
     pub size: u64,
 }
 
 impl BackupStore {
-    /// Stores the manifest of a checkpoint, unless there already is one with its number. Returns
-    /// whether the stored manifest is this one.
-    ///
+    /// Stores a manifest, unless the backup already has one with this number. Returns whether the backup's manifest now
+    /// equals `manifest`, so a repeated call gives the same answer.
     /// # Errors
-    /// The problem with the backup. It is then unknown whether the manifest was stored: try again.
+    /// A request to the backup fails. The manifest may have been stored anyway, so try again.
     pub async fn create_manifest(
         &self,
         number: u64,
         manifest: Bytes,
     ) -> Result<bool, BackupStoreError> {
-        self.is_mounted()?;
-        let path = card_path(number);
+        self.ensure_mounted()?;
+        let path = manifest_path(number);
         Ok(self.create(&path, manifest.clone()).await? || self.read(&path).await? == manifest)
     }
 
@@ -50,20 +49,20 @@ impl BackupStore {
     /// # Errors
     /// [`BackupStoreError::Missing`], or another problem with the backup.
     pub async fn manifest(&self, number: u64) -> Result<Bytes, BackupStoreError> {
-        self.read(&card_path(number)).await
+        self.read(&manifest_path(number)).await
     }
 
     /// Whether there is a manifest with this number.
     ///
     /// # Errors
-    /// The problem with the backup.
+    /// A request to the backup fails.
     pub async fn has_card(&self, number: u64) -> Result<bool, BackupStoreError> {
-        self.is_mounted()?;
-        self.has(&card_path(number)).await
+        self.ensure_mounted()?;
+        self.has(&manifest_path(number)).await
     }
 
-    /// Stores the content of a checkpoint from `bytes`, unless the backup already holds it. When
-    /// this returns, the content was read back completely and is correct.
+    /// Stores the content of a checkpoint from `bytes`, unless the backup already holds it. When this returns, the
+    /// content was read back completely and is correct.
     ///
     /// # Errors
     /// Same as [`BackupStore::put_original`].
@@ -71,41 +70,41 @@ impl BackupStore {
     where
         S: Stream<Item = io::Result<Bytes>> + Send,
     {
-        self.is_mounted()?;
-        let object = object(content);
-        match self.verify_fixed(&object).await {
+        self.ensure_mounted()?;
+        let object = content_object(content);
+        match self.verify_content_object(&object).await {
             Ok(()) => return Ok(()),
             Err(BackupStoreError::Missing { .. } | BackupStoreError::Damaged { .. }) => {}
             Err(error) => return Err(error),
         }
-        let put = self.write_fixed(&object, bytes).await;
+        let put = self.write_content_object(&object, bytes).await;
         if let Err(error @ BackupStoreError::Source { .. }) = put {
             return Err(error);
         }
-        // As with originals: if two devices store it at the same time, the slower one may get an
-        // error.
-        match (self.verify_fixed(&object).await, put) {
+        // If two devices upload this content at the same time, the slower one may get an error although the object is
+        // intact. So the verification decides, and the upload's error is reported only if both have failed.
+        match (self.verify_content_object(&object).await, put) {
             (Ok(()), _) => Ok(()),
             (Err(_), Err(error)) | (Err(error), Ok(())) => Err(error),
         }
     }
 
-    /// Reads the content of a checkpoint. Its hash is checked as it arrives, and the last piece is
-    /// returned only if the hash is right.
+    /// Reads the content of a checkpoint. Its hash is checked as it arrives, and the last piece is returned only if the
+    /// hash is right.
     ///
     /// # Errors
     /// Same as [`BackupStore::original`].
-    pub async fn content(&self, content: Content) -> Result<Verified, BackupStoreError> {
-        self.fixed(object(content)).await
+    pub async fn content(&self, content: Content) -> Result<VerifiedStream, BackupStoreError> {
+        self.read_content_object(content_object(content)).await
     }
 
     /// Deletes the content of a checkpoint. Returns whether it existed.
     ///
     /// # Errors
-    /// The problem with the backup.
+    /// A request to the backup fails.
     pub async fn delete_content(&self, content: Content) -> Result<bool, BackupStoreError> {
-        self.is_mounted()?;
-        let path = object(content).path;
+        self.ensure_mounted()?;
+        let path = content_object(content).path;
         if !self.has(&path).await? {
             return Ok(false);
         }
@@ -113,11 +112,11 @@ impl BackupStore {
     }
 }
 
-fn card_path(number: u64) -> Path {
+fn manifest_path(number: u64) -> Path {
     Path::from(format!("checkpoints/{number:020}"))
 }
 
-fn object(content: Content) -> ContentObject {
+fn content_object(content: Content) -> ContentObject {
     let Content {
         height,
         sha256,

@@ -1,8 +1,9 @@
-//! The settings for a cloud, from variables and the files that they name. Sends no request.
+//! Collects the settings for a cloud from environment variables and the files that they name. `opening.rs` calls this
+//! module, which sends no request.
 //!
-//! Without credentials, `object_store` asks the cloud's metadata address for some. Outside that
-//! cloud, anybody on the network can answer there. So missing credentials are an error, unless the
-//! operator allows that request.
+//! Missing credentials are an error, unless the operator sets `KINFOLIO_CLOUD_METADATA=1`. Without credentials,
+//! `object_store` would ask the cloud's metadata address for some. That address is trustworthy only on a machine inside
+//! the cloud. On a laptop in a hotel, anybody on the network could answer there.
 
 mod aws;
 mod azure;
@@ -15,7 +16,7 @@ pub(crate) use azure::settings as azure;
 pub use entered::Credentials;
 
 /// The variable that, set to 1, allows requests to a cloud's metadata address.
-const METADATA: &str = "KINFOLIO_CLOUD_METADATA";
+const ALLOW_METADATA_VARIABLE: &str = "KINFOLIO_CLOUD_METADATA";
 
 /// Why a cloud cannot be used with these variables.
 #[derive(Debug, PartialEq, Eq)]
@@ -39,15 +40,18 @@ impl Variables {
         self.0.get(name).map(String::as_str)
     }
 
-    /// The variables with this prefix that `object_store` knows, by its keys.
-    fn known<K: std::str::FromStr>(&self, prefix: &str) -> impl Iterator<Item = (K, &str)> {
+    /// The variables with this prefix that `object_store` understands, each with its configuration key.
+    fn config_entries<K: std::str::FromStr>(
+        &self,
+        prefix: &str,
+    ) -> impl Iterator<Item = (K, &str)> {
         let named = self.0.iter();
         let named = named.filter(move |(name, _)| name.starts_with(prefix));
         named.filter_map(|(name, value)| Some((name.to_ascii_lowercase().parse().ok()?, &**value)))
     }
 
     fn allow_metadata(&self) -> bool {
-        is_on(self.get(METADATA))
+        is_on(self.get(ALLOW_METADATA_VARIABLE))
     }
 }
 
@@ -57,7 +61,8 @@ pub(crate) fn is_on(value: Option<&str>) -> bool {
     matches!(value.as_str(), "1" | "true" | "on" | "yes" | "y")
 }
 
-/// Checks that an endpoint without TLS is allowed explicitly.
+/// Rejects an `http://` endpoint unless the switch `allowed` is on. `cloud` is the prefix of the variable that the
+/// error names.
 fn check_tls(endpoint: Option<&str>, allowed: Option<&str>, cloud: &str) -> Result<(), SetupError> {
     let is_plain = endpoint.is_some_and(|endpoint| endpoint.starts_with("http://"));
     if is_plain && !is_on(allowed) {

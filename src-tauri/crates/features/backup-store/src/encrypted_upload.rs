@@ -1,4 +1,5 @@
-//! Encrypts a large object chunk by chunk during the upload.
+//! Encrypts a large object chunk by chunk while it is uploaded, so that a long video never has to fit into memory.
+//! `content_addressed.rs` calls this module, and `encryption.rs` describes the format.
 
 use bytes::{Bytes, BytesMut};
 use futures_util::{Stream, TryStreamExt};
@@ -9,34 +10,34 @@ use crate::error::BackupStoreError;
 use crate::layout::CHUNK_BYTES;
 use crate::store::BackupStore;
 
-/// An object that is being encrypted.
-pub(crate) struct Sealing {
+/// The state of an object that is being encrypted.
+pub(crate) struct EncryptedUpload {
     backup: BackupStore,
-    /// The unencrypted name.
+    /// The object's real name, for errors.
     path: Path,
     cipher: Cipher,
     /// The number of the next chunk.
     chunk: u64,
-    /// Number of all chunks.
-    chunks: u64,
-    /// The collected bytes of the next chunk.
-    kept: BytesMut,
+    /// The number of chunks in the whole object.
+    chunk_count: u64,
+    /// The bytes that were read and are not encrypted yet.
+    buffer: BytesMut,
 }
 
-impl Sealing {
-    /// `size`: the object's length in bytes.
+impl EncryptedUpload {
+    /// Prepares to encrypt an object whose content has `size` bytes.
     pub(crate) fn new(backup: BackupStore, path: Path, size: u64, cipher: Cipher) -> Self {
         Self {
             backup,
             path,
             cipher,
             chunk: 0,
-            chunks: encryption::chunks(size),
-            kept: BytesMut::new(),
+            chunk_count: encryption::chunks(size),
+            buffer: BytesMut::new(),
         }
     }
 
-    /// The encrypted chunks of `bytes`.
+    /// Regroups the pieces of `bytes` into chunks, and encrypts each chunk. The caller sends the header first.
     pub(crate) fn stream<S>(
         self,
         bytes: S,
@@ -44,24 +45,26 @@ impl Sealing {
     where
         S: Stream<Item = Result<Bytes, BackupStoreError>> + Send,
     {
-        let begun = (Box::pin(bytes), self);
-        futures_util::stream::try_unfold(begun, |(mut bytes, mut sealing)| async move {
-            let is_last = sealing.chunk + 1 == sealing.chunks;
-            if sealing.chunk == sealing.chunks {
+        let state = (Box::pin(bytes), self);
+        futures_util::stream::try_unfold(state, |(mut bytes, mut upload)| async move {
+            let is_last = upload.chunk + 1 == upload.chunk_count;
+            if upload.chunk == upload.chunk_count {
                 return Ok(None);
             }
-            while is_last || sealing.kept.len() < CHUNK_BYTES as usize {
+            // Before the last chunk, `bytes` is read to its end, so that an error there still fails the upload.
+            while is_last || upload.buffer.len() < CHUNK_BYTES as usize {
                 let Some(piece) = bytes.try_next().await? else {
                     break;
                 };
-                sealing.kept.extend_from_slice(&piece);
+                upload.buffer.extend_from_slice(&piece);
             }
-            let length = sealing.kept.len().min(CHUNK_BYTES as usize);
-            let chunk = sealing.kept.split_to(length);
-            let sealed = sealing.cipher.seal(sealing.chunk, is_last, &chunk);
-            let sealed = sealed.map_err(|error| sealing.backup.sealed(&sealing.path, error))?;
-            sealing.chunk += 1;
-            Ok(Some((Bytes::from(sealed), (bytes, sealing))))
+            let length = upload.buffer.len().min(CHUNK_BYTES as usize);
+            let chunk = upload.buffer.split_to(length);
+            let sealed = upload.cipher.seal(upload.chunk, is_last, &chunk);
+            let sealed =
+                sealed.map_err(|error| upload.backup.encryption_error(&upload.path, error))?;
+            upload.chunk += 1;
+            Ok(Some((Bytes::from(sealed), (bytes, upload))))
         })
     }
 }

@@ -1,27 +1,25 @@
-//! Client-side encryption. A backup that is opened with a key receives nothing that it could read,
-//! not even names.
+//! Encrypts a backup on the device. The provider of an encrypted backup, or the finder of its disk, can read neither
+//! contents nor names. To *seal* means to encrypt and authenticate, and to *open* means to decrypt and verify.
 //!
-//! An object is split into chunks of 1 MiB. Each is encrypted with XChaCha20-Poly1305 in the STREAM
-//! construction (Hoang, Reyhanitabar, Rogaway, Vizár: "Online Authenticated-Encryption and its
-//! Nonce-Reuse Misuse-Resistance", 2015). A chunk's nonce contains its number and whether it is the
-//! last one, so that no chunk can be modified, left out, moved or cut off. The object's name is
-//! authenticated, so that no object can replace another one. Each chunk can be decrypted
-//! separately. The keys are derived from the backup's key with HKDF-SHA256 (RFC 5869). An object's
+//! An object is split into chunks of 1 MiB. Each is encrypted with XChaCha20-Poly1305 in the STREAM construction
+//! (Hoang, Reyhanitabar, Rogaway, Vizár: "Online Authenticated-Encryption and its Nonce-Reuse Misuse-Resistance",
+//! 2015). A chunk's nonce contains its number and whether it is the last one, so that no chunk can be modified, left
+//! out, moved or cut off. The object's name is authenticated, so that no object can replace another one. Each chunk can
+//! be decrypted separately. The keys are derived from the backup's key with HKDF-SHA256 (RFC 5869). An object's stored
 //! name is the HMAC-SHA256 of the real name.
 //!
-//! An object consists of a header of 35 bytes and its chunks, each 16 bytes longer than its
-//! content. The header is `kinfolio`, 8 bytes that identify the key, and 19 bytes of nonce. The
-//! backup can still see how many objects there are, how long they are, and when they are written
-//! and deleted.
+//! An object consists of a header of 35 bytes and its chunks, each 16 bytes longer than its content. The header is
+//! `kinfolio`, 8 bytes that identify the key, and 19 bytes of nonce. The backup can still see how many objects there
+//! are, how long they are, and when they are written and deleted.
 //!
-//! When the key is replaced, names stay those of the first key. The newest key encrypts, and each
-//! object is decrypted with the key that its header identifies.
+//! When the key is replaced, names stay those of the first key. The newest key encrypts, and each object is decrypted
+//! with the key that its header identifies.
 //!
-//! `docs/reference/backup.md` has the layout of a nonce and derives the keys `contents`, `tell` and `names`. Two more
-//! keys of 64 bytes are derived in the same way. `nonces` always comes from the first secret. For originals and
-//! catalogues, the nonce in the header is the start of the HMAC-SHA256 of the real name with that key. For other
-//! objects it is random. `proofs` confirms a branch (`backup-branches/entries.rs`). A spare copy is an object like any
-//! other, whose real name begins with `spare/`.
+//! `docs/reference/backup.md` has the layout of a nonce and derives the keys `contents` and `names` and the key id. Two
+//! more keys of 64 bytes are derived in the same way. `nonces` always comes from the first secret. For originals and
+//! catalogues above 8 MiB, the nonce in the header is the start of the HMAC-SHA256 of the real name with that key. For
+//! other objects it is random. `proofs` confirms a branch (`backup-branches/entries.rs`). A spare copy is an object
+//! like any other, whose real name begins with `spare/`.
 //!
 //! The text of a recovery key has up to 1,023 characters. Case and white space have no meaning in it. To test a program
 //! of your own, use this key with one secret. The last line is where it stores `kinfolio-backup`.
@@ -48,63 +46,72 @@ use sha2::Sha256;
 
 use crate::layout::CHUNK_BYTES;
 
-const MARK: &[u8; 8] = b"kinfolio";
-const TELL_BYTES: usize = 8;
+/// The first bytes of every encrypted object.
+const MAGIC: &[u8; 8] = b"kinfolio";
+const KEY_ID_BYTES: usize = 8;
 const NONCE_BYTES: usize = 19;
 
 /// The folder with all encrypted objects.
 pub(crate) const SEALED: &str = "sealed";
 
-/// Length of the header.
-pub(crate) const HEAD_BYTES: u64 = 8 + TELL_BYTES as u64 + NONCE_BYTES as u64;
+/// The length of the header: [`MAGIC`], the key id and the nonce.
+pub(crate) const HEADER_BYTES: u64 = 8 + KEY_ID_BYTES as u64 + NONCE_BYTES as u64;
 
-/// Number of additional bytes in an encrypted chunk.
+/// The length of the authentication tag at the end of each encrypted chunk.
 pub(crate) const TAG_BYTES: u64 = 16;
 
-/// A household's keys for its backups. Backups that share them all use a new key at once.
+/// The keys with which a household encrypts its backups. All `BackupStore`s that share this value use a new key as soon
+/// as it is set.
 pub struct Seal {
+    /// The HMAC key that turns real names into stored names. It never changes, so no object has to be renamed when the
+    /// recovery key is replaced.
     names: [u8; 64],
+    /// The HMAC key that derives the nonces of content-addressed objects.
     nonces: [u8; 64],
     pub(crate) keys: RwLock<Keys>,
 }
 
-/// The keys for contents.
+/// The keys for contents, one for each recovery key that the household has had.
 #[derive(Clone)]
 pub(crate) struct Keys {
-    /// The oldest first.
+    /// The earlier keys, the oldest first. They only decrypt.
     pub(crate) replaced: Vec<ContentKey>,
     pub(crate) newest: ContentKey,
-    /// What a backup keeps for devices that have only a replaced key.
+    /// The notice that is left in a backup for devices that have only a replaced key (`replaced_keys.rs`).
     pub(crate) notice: Option<Bytes>,
 }
 
+/// What is derived from one secret of the recovery key.
 #[derive(Clone, Copy)]
 pub(crate) struct ContentKey {
+    /// The key that encrypts chunks.
     contents: [u8; 32],
-    /// Proves that somebody has the key.
+    /// The HMAC key with which a device proves that it has this secret.
     pub(crate) proofs: [u8; 64],
     /// Identifies the key without revealing it.
-    pub(crate) tell: [u8; TELL_BYTES],
+    pub(crate) id: [u8; KEY_ID_BYTES],
 }
 
 /// Why an object cannot be encrypted or decrypted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SealError {
-    /// It was encrypted with another key.
+    /// The object was encrypted with a key that this device does not have.
     WrongKey,
-    /// Its content is not what was encrypted under this name.
+    /// The object is damaged, or was encrypted under another name.
     Altered,
-    /// The system has no random bytes, or the object is too long.
-    Unsealed,
+    /// Encrypting has failed, because the object has too many chunks or the cipher has refused a chunk.
+    CannotEncrypt,
 }
 
 /// The cipher of one object.
 pub(crate) struct Cipher {
     stream: StreamBE32<XChaCha20Poly1305>,
+    /// The object's real name, which is the associated data of each chunk.
     name: String,
 }
 
-fn derived<const N: usize>(key: &[u8; 32], info: &str) -> [u8; N] {
+/// Derives a key of `N` bytes for the purpose `info` with HKDF-SHA256.
+fn derive_key<const N: usize>(key: &[u8; 32], info: &str) -> [u8; N] {
     let mut out = [0; N];
     Hkdf::<Sha256>::new(Some(b"kinfolio bucket v1"), key)
         .expand(info.as_bytes(), &mut out)
@@ -112,6 +119,7 @@ fn derived<const N: usize>(key: &[u8; 32], info: &str) -> [u8; N] {
     out
 }
 
+/// The HMAC-SHA256 of `text`.
 pub(crate) fn mac(key: &[u8; 64], text: &str) -> [u8; 32] {
     let hmac = <Hmac<Sha256> as KeyInit>::new(&(*key).into());
     hmac.chain_update(text).finalize().into_bytes().into()
@@ -120,33 +128,33 @@ pub(crate) fn mac(key: &[u8; 64], text: &str) -> [u8; 32] {
 impl ContentKey {
     fn new(key: &[u8; 32]) -> Self {
         Self {
-            contents: derived(key, "contents"),
-            proofs: derived(key, "proofs"),
-            tell: derived(key, "tell"),
+            contents: derive_key(key, "contents"),
+            proofs: derive_key(key, "proofs"),
+            id: derive_key(key, "tell"),
         }
     }
 
-    fn cipher(&self, real: &Path, nonce: &[u8; NONCE_BYTES]) -> Cipher {
+    fn cipher(&self, real_name: &Path, nonce: &[u8; NONCE_BYTES]) -> Cipher {
         Cipher {
             stream: StreamBE32::new(&self.contents.into(), &(*nonce).into()),
-            name: real.to_string(),
+            name: real_name.to_string(),
         }
     }
 }
 
 impl Keys {
-    /// The oldest first.
+    /// All keys, the oldest first.
     pub(crate) fn all(&self) -> impl Iterator<Item = ContentKey> {
         self.replaced.iter().copied().chain([self.newest])
     }
 }
 
 impl Seal {
-    /// The keys that are derived from the household's first secret key.
+    /// Derives the keys from the household's first secret key.
     pub fn new(key: &[u8; 32]) -> Self {
         Self {
-            names: derived(key, "names"),
-            nonces: derived(key, "nonces"),
+            names: derive_key(key, "names"),
+            nonces: derive_key(key, "nonces"),
             keys: RwLock::new(Keys {
                 replaced: Vec::new(),
                 newest: ContentKey::new(key),
@@ -155,8 +163,8 @@ impl Seal {
         }
     }
 
-    /// Sets the keys that have followed the first one, the oldest first. [`BackupStore::reach`](crate::BackupStore::reach)
-    /// leaves `notice` in the backup, unencrypted, for devices that lack the last of them.
+    /// Sets the keys that have followed the first one, the oldest first. [`crate::BackupStore::reach`] leaves `notice`
+    /// in the backup, unencrypted, for devices that lack the newest key.
     pub fn set_later_keys(&self, later: &[[u8; 32]], notice: Option<Bytes>) {
         let mut keys = self.keys.write();
         let mut all: Vec<_> = keys
@@ -171,62 +179,72 @@ impl Seal {
         };
     }
 
-    /// The object's name in the backup.
-    pub(crate) fn name(&self, real: &Path) -> Path {
-        let hex = hex::encode(mac(&self.names, real.as_ref()));
+    /// The stored name for a real name.
+    pub(crate) fn name(&self, real_name: &Path) -> Path {
+        let hex = hex::encode(mac(&self.names, real_name.as_ref()));
         Path::from(format!("{SEALED}/{}/{}/{hex}", &hex[0..2], &hex[2..4]))
     }
 
-    /// The header and the cipher of an object whose content is determined by its name. Every device
-    /// gets the same encrypted bytes. So it does no harm if a store mixes the parts of two uploads,
-    /// as Azure does with uploads to the same name. It also makes it safe to derive the nonce from
-    /// the name.
-    pub(crate) fn begin_fixed(&self, real: &Path) -> (Bytes, Cipher) {
-        let derived = mac(&self.nonces, real.as_ref());
+    /// The header and the cipher for a content-addressed object. The nonce is derived from the name, which relies on
+    /// each name only ever having one content. All devices with the same newest key then produce the same encrypted
+    /// bytes. So it does no harm if a store mixes the parts of two uploads to one name, as Azure does.
+    pub(crate) fn begin_deterministic(&self, real_name: &Path) -> (Bytes, Cipher) {
+        let derived = mac(&self.nonces, real_name.as_ref());
         let mut nonce = [0; NONCE_BYTES];
         nonce.copy_from_slice(&derived[..NONCE_BYTES]);
-        self.begin(real, &nonce)
+        self.begin(real_name, &nonce)
     }
 
-    fn begin(&self, real: &Path, nonce: &[u8; NONCE_BYTES]) -> (Bytes, Cipher) {
-        let mut head = BytesMut::with_capacity(HEAD_BYTES as usize);
+    /// The header and the cipher for a new object, with the newest key.
+    fn begin(&self, real_name: &Path, nonce: &[u8; NONCE_BYTES]) -> (Bytes, Cipher) {
+        let mut header = BytesMut::with_capacity(HEADER_BYTES as usize);
         let key = self.keys.read().newest;
-        head.extend_from_slice(MARK);
-        head.extend_from_slice(&key.tell);
-        head.extend_from_slice(nonce);
-        (head.freeze(), key.cipher(real, nonce))
+        header.extend_from_slice(MAGIC);
+        header.extend_from_slice(&key.id);
+        header.extend_from_slice(nonce);
+        debug_assert_eq!(
+            header.len() as u64,
+            HEADER_BYTES,
+            "readers find the first chunk at this offset"
+        );
+        (header.freeze(), key.cipher(real_name, nonce))
     }
 
-    /// The cipher of an object with this header.
-    pub(crate) fn resume(&self, real: &Path, head: &[u8]) -> Result<Cipher, SealError> {
-        let rest = head.strip_prefix(MARK).ok_or(SealError::Altered)?;
-        let (tell, nonce) = rest
-            .split_at_checked(TELL_BYTES)
+    /// The cipher for a stored object, with the key and the nonce that its header names.
+    pub(crate) fn cipher_for_header(
+        &self,
+        real_name: &Path,
+        header: &[u8],
+    ) -> Result<Cipher, SealError> {
+        let rest = header.strip_prefix(MAGIC).ok_or(SealError::Altered)?;
+        let (key_id, nonce) = rest
+            .split_at_checked(KEY_ID_BYTES)
             .ok_or(SealError::Altered)?;
-        // Another key hardly shares half of these bytes by chance, so such a header is damaged.
+        // The id of a foreign key hardly ever shares half of its bytes with one of ours. So a similar id means a
+        // damaged header, and one flipped bit is not reported as a wrong recovery key.
         let is_similar = |key: &ContentKey| {
             let same = key
-                .tell
+                .id
                 .iter()
-                .zip(tell)
+                .zip(key_id)
                 .filter(|(ours, theirs)| ours == theirs);
-            same.count() >= TELL_BYTES / 2
+            same.count() >= KEY_ID_BYTES / 2
         };
         let key = self.keys.read().all().find(is_similar);
         let key = key.ok_or(SealError::WrongKey)?;
-        if key.tell != tell {
+        if key.id != key_id {
             return Err(SealError::Altered);
         }
         let nonce = nonce.try_into().map_err(|_| SealError::Altered)?;
-        Ok(key.cipher(real, nonce))
+        Ok(key.cipher(real_name, nonce))
     }
 
-    /// Encrypts a whole object.
-    pub(crate) fn seal(&self, real: &Path, bytes: &[u8]) -> Result<Bytes, SealError> {
-        let (head, cipher) = self.begin(real, &random());
+    /// Encrypts a whole object with a random nonce.
+    pub(crate) fn seal(&self, real_name: &Path, bytes: &[u8]) -> Result<Bytes, SealError> {
+        let (header, cipher) = self.begin(real_name, &random());
         let length = bytes.len() as u64;
         let mut sealed = BytesMut::with_capacity(sealed_length(length) as usize);
-        sealed.extend_from_slice(&head);
+        sealed.extend_from_slice(&header);
         for chunk in 0..chunks(length) {
             let begin = (chunk * CHUNK_BYTES) as usize;
             let end = (begin + CHUNK_BYTES as usize).min(bytes.len());
@@ -237,17 +255,18 @@ impl Seal {
     }
 
     /// Decrypts a whole object.
-    pub(crate) fn open(&self, real: &Path, sealed: &[u8]) -> Result<Bytes, SealError> {
-        let (head, rest) = sealed
-            .split_at_checked(HEAD_BYTES as usize)
+    pub(crate) fn open(&self, real_name: &Path, sealed: &[u8]) -> Result<Bytes, SealError> {
+        let (header, rest) = sealed
+            .split_at_checked(HEADER_BYTES as usize)
             .ok_or(SealError::Altered)?;
-        let cipher = self.resume(real, head)?;
+        let cipher = self.cipher_for_header(real_name, header)?;
         let pieces: Vec<_> = rest.chunks((CHUNK_BYTES + TAG_BYTES) as usize).collect();
         let mut bytes = BytesMut::with_capacity(rest.len());
         for (chunk, piece) in (0..).zip(&pieces) {
             let is_last = chunk as usize + 1 == pieces.len();
             bytes.extend_from_slice(&cipher.open(chunk, is_last, piece)?);
         }
+        // Even empty content has one chunk, so an object that ends after its header was cut off.
         if pieces.is_empty() {
             return Err(SealError::Altered);
         }
@@ -256,7 +275,8 @@ impl Seal {
 }
 
 impl Cipher {
-    /// Encrypts one chunk. Each number may be used only once.
+    /// Encrypts the chunk with the number `chunk`. One number must never be used for two different contents, because it
+    /// is part of the nonce.
     pub(crate) fn seal(
         &self,
         chunk: u64,
@@ -267,13 +287,13 @@ impl Cipher {
             msg: bytes,
             aad: self.name.as_bytes(),
         };
-        let chunk = u32::try_from(chunk).map_err(|_| SealError::Unsealed)?;
+        let chunk = u32::try_from(chunk).map_err(|_| SealError::CannotEncrypt)?;
         let sealed = self.stream.encrypt(chunk, is_last, payload);
-        sealed.map_err(|_| SealError::Unsealed)
+        sealed.map_err(|_| SealError::CannotEncrypt)
     }
 
-    /// Decrypts one chunk without checking it, for an object whose name is not known. A stream cipher decrypts by
-    /// encrypting again.
+    /// Decrypts one chunk without verifying its tag, for an object whose real name is unknown (`rescue.rs`). A stream
+    /// cipher decrypts by encrypting again.
     pub(crate) fn open_unchecked(
         &self,
         chunk: u64,
@@ -287,7 +307,7 @@ impl Cipher {
         Ok(bytes)
     }
 
-    /// Decrypts one chunk.
+    /// Decrypts one chunk and verifies its tag.
     pub(crate) fn open(
         &self,
         chunk: u64,
@@ -304,14 +324,14 @@ impl Cipher {
     }
 }
 
-/// Number of chunks of an object with this length: at least one.
+/// The number of chunks for content of this length. Empty content has one chunk.
 pub(crate) fn chunks(length: u64) -> u64 {
     length.div_ceil(CHUNK_BYTES).max(1)
 }
 
 /// Length of an encrypted object whose content has this length.
 pub(crate) fn sealed_length(length: u64) -> u64 {
-    HEAD_BYTES + length + chunks(length) * TAG_BYTES
+    HEADER_BYTES + length + chunks(length) * TAG_BYTES
 }
 
 #[cfg(test)]
@@ -323,53 +343,53 @@ mod tests {
         (seal, Path::from("ledger/00000000000000000000"))
     }
 
-    /// Backups outlive versions: every encrypted object must be found and decrypted by all later
-    /// versions.
+    /// Backups outlive versions: every encrypted object must be found and decrypted by all later versions.
     #[test]
     fn encrypted_names_and_contents_are_stable() {
-        let (seal, real) = sealed_once();
+        let (seal, real_name) = sealed_once();
         assert_eq!(
-            seal.name(&real).as_ref(),
+            seal.name(&real_name).as_ref(),
             "sealed/04/2c/042c2dbe0d6cb698e09909cd3880378753d07421bc4f2d2b83d2af1751dbc6d6"
         );
         let sealed = hex::decode("6b696e666f6c696ffae455f47b7f97235d0f18f7d9012ec5a185d7310b5f159eb744b44b90e4974c2cb604ed5b0971ecb33c9c1b60192ed3476710f1").unwrap();
-        assert_eq!(seal.open(&real, &sealed).unwrap(), "a segment");
+        assert_eq!(seal.open(&real_name, &sealed).unwrap(), "a segment");
     }
 
     #[test]
     fn content_addressed_objects_are_encrypted_deterministically() {
-        let (seal, real) = sealed_once();
+        let (seal, real_name) = sealed_once();
         let all = || {
-            let (head, cipher) = seal.begin_fixed(&real);
-            (head, cipher.seal(0, true, b"a photo").unwrap())
+            let (header, cipher) = seal.begin_deterministic(&real_name);
+            (header, cipher.seal(0, true, b"a photo").unwrap())
         };
-        let (head, sealed) = all();
-        assert_eq!((head.clone(), sealed.clone()), all());
+        let (header, sealed) = all();
+        assert_eq!((header.clone(), sealed.clone()), all());
         assert_eq!(
-            seal.open(&real, &[&head[..], &sealed].concat()).unwrap(),
+            seal.open(&real_name, &[&header[..], &sealed].concat())
+                .unwrap(),
             "a photo"
         );
         let other = Path::from("ledger/00000000000000000001");
-        assert_ne!(seal.begin_fixed(&other).0, head);
+        assert_ne!(seal.begin_deterministic(&other).0, header);
     }
 
     #[test]
     fn an_object_is_encrypted_differently_each_time() {
-        let (seal, real) = sealed_once();
+        let (seal, real_name) = sealed_once();
         for length in [0, 1, CHUNK_BYTES - 1, CHUNK_BYTES, CHUNK_BYTES + 1] {
             let bytes = vec![1; length as usize];
-            let one = seal.seal(&real, &bytes).unwrap();
+            let one = seal.seal(&real_name, &bytes).unwrap();
             assert_eq!(one.len() as u64, sealed_length(length));
-            assert_ne!(one, seal.seal(&real, &bytes).unwrap());
-            assert_eq!(seal.open(&real, &one).unwrap(), bytes);
+            assert_ne!(one, seal.seal(&real_name, &bytes).unwrap());
+            assert_eq!(seal.open(&real_name, &one).unwrap(), bytes);
             for cut in [0, 8, 34, 35, one.len() - 1] {
-                let opened = seal.open(&real, &one[..cut]);
+                let opened = seal.open(&real_name, &one[..cut]);
                 assert_eq!(opened.unwrap_err(), SealError::Altered, "{length} {cut}");
             }
             let other = Path::from("ledger/00000000000000000001");
             assert_eq!(seal.open(&other, &one).unwrap_err(), SealError::Altered);
             let another = Seal::new(&[8; 32]);
-            let wrong = another.open(&real, &one).unwrap_err();
+            let wrong = another.open(&real_name, &one).unwrap_err();
             assert_eq!(wrong, SealError::WrongKey);
         }
     }

@@ -1,7 +1,7 @@
-//! Everything that can go wrong with a backup, with what the user needs to fix it.
+//! The errors of a backup, and the conversion from the errors of `object_store`. Each text says what the user can do.
 //!
-//! A store's own messages are never shown, because they may contain signatures, and its addresses
-//! may contain tokens. Only its error code and the system's connection errors are shown.
+//! The store's own messages are never shown, because a cloud's response can repeat a request's signature and a URL can
+//! contain a token. Only the cloud's error code, the HTTP status and the operating system's error are passed on.
 
 mod answers;
 
@@ -22,7 +22,7 @@ pub enum BackupStoreError {
     /// The address is not valid. The message does not repeat it, because it may contain a secret.
     #[error("the backup's address is not valid: {reason}; correct it {WHERE_IT_WAS_GIVEN}")]
     BadAddress {
-        /// What is wrong with it.
+        /// What is wrong with the address.
         reason: &'static str,
     },
     /// The other settings do not match the address.
@@ -30,7 +30,7 @@ pub enum BackupStoreError {
         "the backup {backup} cannot be opened: {reason}; check the credentials in the app, or the AZURE_* or AWS_* variables"
     )]
     BadSetup {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
         /// What is wrong.
         reason: String,
@@ -38,7 +38,7 @@ pub enum BackupStoreError {
     /// A field of [`crate::Credentials`] cannot be right.
     #[error("the {field} for the backup is missing or not valid: copy it from your provider again")]
     BadCredentials {
-        /// Its name. Its value may be a secret.
+        /// The field's name. Its value is left out, because it may be a secret.
         field: &'static str,
     },
     /// The backup cannot be reached.
@@ -46,24 +46,23 @@ pub enum BackupStoreError {
         "the backup {backup} does not answer ({detail}): check the connection and the address; everything else continues"
     )]
     Unreachable {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
         /// The system's error.
         detail: String,
     },
-    /// The container, backup or folder does not exist.
-    #[error("the backup {backup} does not exist{}", repair(.backup))]
+    /// The container, bucket or folder does not exist.
+    #[error("the backup {backup} does not exist{}", missing_backup_advice(.backup))]
     NoSuchBucket {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
     },
-    /// The folder at this address is not the one that was opened, or it was reset to an older
-    /// state.
+    /// The folder at this address is not the one that was opened, or it was reset to an older state.
     #[error(
         "the contents of {backup} have changed: a disk was removed, or its files were replaced. Kinfolio checks it again automatically"
     )]
     Replaced {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
     },
     /// No credentials are set. No request was sent.
@@ -71,20 +70,20 @@ pub enum BackupStoreError {
         "this device has no credentials for the backup {backup}: enter them in the app, or {how}"
     )]
     NoCredentials {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
-        /// How to give some.
+        /// Which variables would give credentials.
         how: &'static str,
     },
-    /// The backup is in another region than the one that is set.
+    /// The S3 bucket is in another region than the one that is set.
     #[error(
         "the backup {backup} is in another region: set AWS_REGION to {}, correct AWS_ENDPOINT if it is set, and start again; or correct the credentials in the app",
         .region.as_deref().unwrap_or("the bucket's region")
     )]
     WrongRegion {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
-        /// Its region, if the store has named it.
+        /// The bucket's region, if the store has named it.
         region: Option<String>,
     },
     /// The time in the request is too far from the store's.
@@ -92,7 +91,7 @@ pub enum BackupStoreError {
         "the backup {backup} refuses this device, because their clocks are too far apart: set this device's clock and time zone"
     )]
     ClockSkew {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
     },
     /// The credentials do not allow deletions.
@@ -100,7 +99,7 @@ pub enum BackupStoreError {
         "the backup {backup} does not permit deleting ({detail}), so purged photos stay there: give this device the permission to delete there"
     )]
     DeleteDenied {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
         /// The store's error code.
         detail: String,
@@ -110,9 +109,9 @@ pub enum BackupStoreError {
         "{object} in the backup {backup} is archived and cannot be read: restore it in your provider's console, and turn off the lifecycle rule that archives it"
     )]
     Archived {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
-        /// The object.
+        /// The object's name.
         object: String,
     },
     /// A retention period or a legal hold protects the object.
@@ -120,15 +119,15 @@ pub enum BackupStoreError {
         "an object lock in the backup {backup} keeps files from being deleted or replaced, so purged photos stay there: wait until the lock ends, or remove it"
     )]
     Locked {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
     },
-    /// S3 accepts uploads to a backup with object lock only with a checksum.
+    /// S3 accepts uploads to a bucket with object lock only with a checksum.
     #[error(
         "the backup {backup} has object lock turned on and accepts only uploads with a checksum: set AWS_CHECKSUM_ALGORITHM=sha256 and start again"
     )]
     LockNeedsChecksum {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
     },
     /// The store does not accept the credentials.
@@ -136,7 +135,7 @@ pub enum BackupStoreError {
         "the backup {backup} refuses the credentials ({detail}): they are missing, wrong or expired; enter them in the app, or set the AZURE_* or AWS_* variables and start again"
     )]
     Credentials {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
         /// The store's error code.
         detail: String,
@@ -146,7 +145,7 @@ pub enum BackupStoreError {
         "the backup {backup} does not permit this ({detail}): allow these credentials to read, write and list there"
     )]
     Denied {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
         /// The store's error code.
         detail: String,
@@ -154,7 +153,7 @@ pub enum BackupStoreError {
     /// The backup has no free space.
     #[error("the backup {backup} is full: free some space there, or raise its quota")]
     Full {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
     },
     /// The account has reached a limit of stored bytes, or of a day's downloads or requests.
@@ -162,15 +161,15 @@ pub enum BackupStoreError {
         "the account of the backup {backup} has reached a cap on storage, downloads or requests: raise the cap at your provider. A daily cap also ends by itself, and the backup then continues"
     )]
     Capped {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
     },
     /// The object does not exist.
     #[error("the backup {backup} does not hold {object}")]
     Missing {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
-        /// The object.
+        /// The object's name.
         object: String,
     },
     /// The object's content does not match its name.
@@ -178,19 +177,19 @@ pub enum BackupStoreError {
         "{object} in the backup {backup} is damaged: {reason}; a device that has it will store it again"
     )]
     Damaged {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
-        /// The object.
+        /// The object's name.
         object: String,
-        /// In which way.
+        /// How the object is damaged.
         reason: String,
     },
     /// The data to store could not be read, or does not match its name.
     #[error("{object} cannot be stored in the backup {backup}: {source}")]
     Source {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
-        /// The object.
+        /// The object's name.
         object: String,
         /// The error while reading it.
         source: io::Error,
@@ -198,7 +197,7 @@ pub enum BackupStoreError {
     /// The backup is encrypted, and no key was given.
     #[error("the backup {backup} is encrypted: enter the household's recovery key")]
     Encrypted {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
     },
     /// The backup is encrypted with another key.
@@ -206,15 +205,15 @@ pub enum BackupStoreError {
         "the backup {backup} is encrypted with another recovery key: check the key and the address, which may belong to another household"
     )]
     WrongKey {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
     },
-    /// The household has a newer key.
+    /// The backup holds a notice that this device's newest recovery key was replaced.
     #[error(
         "the recovery key of the backup {backup} was replaced: use the new one. A device gets it when it meets another device of the household"
     )]
     KeyReplaced {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
     },
     /// The backup should be encrypted, but contains unencrypted data.
@@ -222,7 +221,7 @@ pub enum BackupStoreError {
         "the backup {backup} should be encrypted, but it already contains unencrypted data, so nothing more is stored there: choose a new, empty location (`kinfolio household --bucket URL --encrypt-bucket yes`), or keep this one unencrypted (`--encrypt-bucket no`; if KINFOLIO_BUCKET_ENCRYPTED is set, unset it)"
     )]
     NotEncrypted {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
     },
     /// The backup should not be encrypted, but contains encrypted data.
@@ -230,7 +229,7 @@ pub enum BackupStoreError {
         "the backup {backup} should not be encrypted, but it already contains encrypted data, which stays encrypted: choose a new, empty location (`kinfolio household --bucket URL --encrypt-bucket no`), or keep this one encrypted (`--encrypt-bucket yes`)"
     )]
     NotPlain {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
     },
     /// The store does not support compare-and-swap.
@@ -238,13 +237,13 @@ pub enum BackupStoreError {
         "the backup {backup} cannot vote, because its store does not support conditional writes (a folder never does). It can still hold the originals and the ledger. For a vote, use Azure Blob Storage or Amazon S3, or run `kinfolio serve` on the NAS and let it vote as a device"
     )]
     CannotVote {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
     },
     /// Any other error.
     #[error("the backup {backup} failed ({detail}): try again later")]
     Failed {
-        /// The backup.
+        /// The backup's name for people.
         backup: String,
         /// The details that can be shown.
         detail: String,
@@ -255,24 +254,24 @@ pub enum BackupStoreError {
 const WHERE_IT_WAS_GIVEN: &str =
     "where you set it: in the command, in KINFOLIO_BUCKET_URL, or in the household's settings";
 
-/// What to do if the backup does not exist.
-fn repair(backup: &str) -> String {
+/// The end of the text of [`BackupStoreError::NoSuchBucket`], which says what to do for this kind of address.
+fn missing_backup_advice(backup: &str) -> String {
     let url = Url::parse(backup);
     if url.is_ok_and(|url| url.scheme() == "file" && is_of_other_system(&folder_at(&url))) {
         return " or is not mounted: connect its disk. It has another path on this PC, so you may have to choose the \
             same folder here once, in the app or with `kinfolio household --bucket`".to_owned();
     }
-    let made = if backup.starts_with("file:") {
+    let advice = if backup.starts_with("file:") {
         " or is not mounted: mount its disk or create that folder"
     } else {
         ": create it"
     };
-    format!("{made}, or correct the address {WHERE_IT_WAS_GIVEN}")
+    format!("{advice}, or correct the address {WHERE_IT_WAS_GIVEN}")
 }
 
 impl BackupStoreError {
-    /// Whether the error concerns the whole backup, so that it may help to wait or to fix the
-    /// backup. All other errors concern a single object.
+    /// Whether the error concerns the whole backup and not a single object. A caller that goes through many objects
+    /// should then stop, because the next request would fail too.
     pub fn is_about_all(&self) -> bool {
         !matches!(
             self,
@@ -283,7 +282,8 @@ impl BackupStoreError {
         )
     }
 
-    /// Whether a cloud has answered the request that failed, and so counts it.
+    /// Whether a cloud has answered the failed request, and so may charge for it. Workers pause longer after such an
+    /// error.
     pub fn is_charged(&self) -> bool {
         match self {
             Self::BadAddress { .. }
@@ -316,18 +316,22 @@ impl BackupStoreError {
         }
     }
 
-    /// Converts a store's error about `object`.
-    pub(crate) fn of(backup: &str, object: &str, error: &object_store::Error) -> Self {
+    /// Converts an error of `object_store` about `object`. The cloud's error code is the most precise source, so it is
+    /// tried first.
+    pub(crate) fn from_store_error(
+        backup: &str,
+        object: &str,
+        error: &object_store::Error,
+    ) -> Self {
         let backup = backup.to_owned();
-        let said = error.to_string();
-        let code = code(&said);
+        let response = error.to_string();
+        let code = code(&response);
         if let Some(code) = code
-            && let Some(known) = Self::by_code(&backup, object, code, &said)
+            && let Some(known) = Self::from_error_code(&backup, object, code, &response)
         {
             return known;
         }
-        if let Some(full) = system(error).filter(is_disk_full) {
-            drop(full);
+        if system_error(error).as_ref().is_some_and(is_disk_full) {
             return Self::Full { backup };
         }
         let detail = code.unwrap_or("no error code").to_owned();
@@ -338,44 +342,46 @@ impl BackupStoreError {
             },
             object_store::Error::Unauthenticated { .. } => Self::Credentials { backup, detail },
             object_store::Error::PermissionDenied { .. } => Self::Denied { backup, detail },
-            other => Self::of_connection(backup, other, code),
+            other => Self::from_cause(backup, other, code),
         }
     }
 
-    /// The same error of a request that deletes.
-    pub(crate) fn of_deletion(self) -> Self {
+    /// Adapts the error to a request that deletes: `Denied` becomes `DeleteDenied`.
+    pub(crate) fn for_deletion(self) -> Self {
         match self {
             Self::Denied { backup, detail } => Self::DeleteDenied { backup, detail },
             other => other,
         }
     }
 
-    fn of_connection(backup: String, error: &object_store::Error, code: Option<&str>) -> Self {
-        let system = system(error);
-        if let Some(error) = &system
+    /// Converts an error without a known code by its cause: the operating system, the connection or the HTTP status.
+    fn from_cause(backup: String, error: &object_store::Error, code: Option<&str>) -> Self {
+        let system_error = system_error(error);
+        if let Some(error) = &system_error
             && error.kind() == io::ErrorKind::PermissionDenied
         {
             let detail = "the system denies access".to_owned();
             return Self::Denied { backup, detail };
         }
-        let words = system.map(|error| error.to_string());
-        match http(error) {
+        let system_text = system_error.map(|error| error.to_string());
+        match http_error_kind(error) {
             Some(HttpErrorKind::Connect) => Self::Unreachable {
                 backup,
-                detail: words.unwrap_or_else(|| "no connection".to_owned()),
+                detail: system_text.unwrap_or_else(|| "no connection".to_owned()),
             },
             Some(HttpErrorKind::Timeout | HttpErrorKind::Interrupted | HttpErrorKind::Request) => {
                 Self::Unreachable {
                     backup,
-                    detail: words.unwrap_or_else(|| "the request took too long".to_owned()),
+                    detail: system_text.unwrap_or_else(|| "the request took too long".to_owned()),
                 }
             }
             _ => {
                 let status = status(&error.to_string());
-                let refused = |status: &String| status.contains("401") || status.contains("403");
+                let is_refusal = |status: &String| status.contains("401") || status.contains("403");
                 match (code, &status) {
-                    // The service that issues credentials also returns this if none are set.
-                    (None, Some(detail)) if refused(detail) => Self::Credentials {
+                    // A refusal without an error code counts as bad credentials. The service that issues credentials
+                    // also answers like this if none are set.
+                    (None, Some(detail)) if is_refusal(detail) => Self::Credentials {
                         backup,
                         detail: detail.clone(),
                     },
@@ -383,7 +389,7 @@ impl BackupStoreError {
                         backup,
                         detail: code
                             .map(str::to_owned)
-                            .or(words)
+                            .or(system_text)
                             .or(status)
                             .unwrap_or_else(|| "no reason was given".to_owned()),
                     },
@@ -393,28 +399,29 @@ impl BackupStoreError {
     }
 }
 
-/// The HTTP error that caused an error.
-fn http(error: &object_store::Error) -> Option<HttpErrorKind> {
-    let mut below = error.source();
-    while let Some(error) = below {
-        if let Some(http) = error.downcast_ref::<HttpError>() {
-            return Some(http.kind());
+/// The kind of the HTTP error among the causes of `error`, if there is one.
+fn http_error_kind(error: &object_store::Error) -> Option<HttpErrorKind> {
+    let mut source_error = error.source();
+    while let Some(error) = source_error {
+        if let Some(cause) = error.downcast_ref::<HttpError>() {
+            return Some(cause.kind());
         }
-        below = error.source();
+        source_error = error.source();
     }
     None
 }
 
-/// The innermost system error that caused an error. Its kind and text contain no secrets.
-pub(crate) fn system(error: &object_store::Error) -> Option<io::Error> {
+/// The innermost error of the operating system among the causes of `error`. It is rebuilt from its number, so its text
+/// contains no secret.
+pub(crate) fn system_error(error: &object_store::Error) -> Option<io::Error> {
     let mut found = None;
-    let mut below = error.source();
-    while let Some(error) = below {
+    let mut source_error = error.source();
+    while let Some(error) = source_error {
         if let Some(error) = error.downcast_ref::<io::Error>() {
             let code = error.raw_os_error();
             found = code.map(io::Error::from_raw_os_error).or(found);
         }
-        below = error.source();
+        source_error = error.source();
     }
     found
 }

@@ -1,5 +1,8 @@
-//! Creates a file in a folder only if it does not exist. `object_store` does that with a hard link.
-//! On a disk without hard links, such as one with exFAT, writers take turns by a lock instead.
+//! Creates a file in a backup folder only if the file does not exist yet. Two PCs that share the folder rely on this,
+//! or both could write segment 7 of the ledger and one would overwrite the other.
+//!
+//! `object_store` does this atomically with a hard link. On a disk without hard links, such as one with exFAT, writers
+//! take turns with a file lock instead.
 
 use std::fs::{self, File};
 use std::io;
@@ -18,52 +21,55 @@ use crate::store::BackupStore;
 const LOCK: &str = "kinfolio-lock";
 
 impl BackupStore {
-    /// Creates a small object in the folder. Returns false if it already exists.
+    /// Creates a small object in the folder from bytes that are ready to be stored. Returns false if the object already
+    /// exists.
     pub(crate) async fn create_in_folder(
         &self,
         folder: &Folder,
-        real: &Path,
-        at: &Path,
+        real_name: &Path,
+        stored_name: &Path,
         bytes: Bytes,
     ) -> Result<bool, BackupStoreError> {
-        let lacks_links = &self.abilities.lacks_links;
-        if !lacks_links.load(Ordering::Relaxed) {
-            match self.put_conditionally(at, bytes.clone()).await {
+        let has_no_hard_links = &self.capabilities.has_no_hard_links;
+        if !has_no_hard_links.load(Ordering::Relaxed) {
+            match self.put_conditionally(stored_name, bytes.clone()).await {
+                // The disk has no hard links, so continue with the lock below.
                 Err(error)
-                    if error::system(&error)
+                    if error::system_error(&error)
                         .is_some_and(|error| System::CURRENT.lacks_hard_links(&error)) => {}
-                created => return created.map_err(|error| self.error_writing(real, &error)),
+                created => return created.map_err(|error| self.error_writing(real_name, &error)),
             }
         }
         let backup = self.clone();
         let folder = folder.to_path_buf();
-        let path = real.clone();
-        let at = at.clone();
-        // A task of its own, so that the lock is held until the write ends, even if the caller
-        // stops waiting.
+        let path = real_name.clone();
+        let stored_name = stored_name.clone();
+        // The write runs in its own task, so that the lock is held until the write ends, even if the caller stops
+        // waiting.
         let writing = tokio::spawn(async move {
             let locked = tokio::task::spawn_blocking(move || lock(&folder)).await;
             let locked = locked.map_err(io::Error::from).flatten();
-            let _lock = locked.map_err(|error| backup.of_system(&path, error))?;
-            backup.is_mounted()?;
-            backup.put_if_missing(&path, &at, bytes).await
+            let _lock = locked.map_err(|error| backup.io_error(&path, error))?;
+            backup.ensure_mounted()?;
+            backup.put_if_missing(&path, &stored_name, bytes).await
         });
-        let ended = writing.await;
-        let created = ended.map_err(|error| self.of_system(real, error.into()))??;
-        lacks_links.store(true, Ordering::Relaxed);
+        let joined = writing.await;
+        let created = joined.map_err(|error| self.io_error(real_name, error.into()))??;
+        // Later writes skip the attempt with a hard link.
+        has_no_hard_links.store(true, Ordering::Relaxed);
         Ok(created)
     }
 
-    fn of_system(&self, path: &Path, error: io::Error) -> BackupStoreError {
+    fn io_error(&self, path: &Path, error: io::Error) -> BackupStoreError {
         self.error_writing(path, &store_error(error))
     }
 }
 
-/// Waits for the folder's lock. It ends with the returned file, or with the process.
+/// Blocks until it has the folder's lock. The lock is released when the returned file is dropped or the process ends.
 fn lock(folder: &Folder) -> io::Result<File> {
-    let mut how = fs::OpenOptions::new();
-    how.create(true).truncate(false).write(true);
-    let file = how.open(folder.join(LOCK))?;
+    let mut options = fs::OpenOptions::new();
+    options.create(true).truncate(false).write(true);
+    let file = options.open(folder.join(LOCK))?;
     // Most disks without hard links have no access rights either.
     let _ = inherit_access(&folder.join(LOCK), folder);
     file.lock()?;

@@ -1,10 +1,12 @@
-//! The store of a folder. What it writes belongs to the folder's group, so that PCs with different user ids can share
-//! it, and is closed to other accounts. The folder itself stays as it is, because it may hold other data.
-//! On Windows, all files have the folder's rights.
+//! The `ObjectStore` for a backup in a folder. It wraps `LocalFileSystem` to set access rights, to sync on shares that
+//! refuse the usual call, and to read in larger pieces.
 //!
-//! Rights that cannot be set do not stop a backup: exFAT has none, and only its owner can change those of a file.
+//! New files and folders get the group of the backup's folder and are closed to other accounts. So two PCs with
+//! different user ids can share a backup on a NAS, and the other users of the NAS cannot read the photos. The folder
+//! itself stays as it is, because it may hold other data. On Windows, all files have the folder's rights.
 //!
-//! An account that is not in the folder's group keeps its own group. A share that makes the folder and all new files
+//! Rights that cannot be set do not stop a backup: exFAT has none, and only a file's owner can change its rights. An
+//! account that is not in the folder's group keeps its own group. A share that makes the folder and all new files
 //! writable for everybody stays open.
 
 use std::ops::Range;
@@ -28,8 +30,8 @@ use tokio::task::spawn_blocking;
 /// Bytes that are read at once.
 const PIECE_BYTES: u64 = 512 << 10;
 
-/// The folders that versions before 0.3 left open. The first write closes them.
-const RELEASED: [&str; 7] = [
+/// The folders that versions before 0.3 left open to other accounts. The first write corrects their rights.
+const LEGACY_FOLDERS: [&str; 7] = [
     "catalogues",
     "checkpoints",
     "epochs",
@@ -39,13 +41,15 @@ const RELEASED: [&str; 7] = [
     "voter",
 ];
 
+/// A backup's folder as an `ObjectStore`.
 #[derive(Debug, derive_more::Display)]
 #[display("{files}")]
 pub(crate) struct FolderStore {
     files: LocalFileSystem,
     root: PathBuf,
     first_write: Arc<Once>,
-    /// Whether `files` syncs what it writes. A share on macOS refuses its kind of sync.
+    /// Whether `files` syncs what it writes. A share on macOS refuses the call that `files` uses, and then
+    /// [`Destination::finish`] syncs instead.
     is_synced: bool,
 }
 
@@ -56,7 +60,7 @@ impl FolderStore {
                 .and_then(|folder| folder.sync_all())
                 .is_ok();
         let files = LocalFileSystem::new_with_prefix(folder)?.with_fsync(is_synced);
-        // The folder as the store spells it, without links.
+        // `root` must be spelled like the paths that `files` returns, which have their symbolic links resolved.
         let mut root = files.path_to_filesystem(&Path::from("any"))?;
         root.pop();
         let first_write = Arc::new(Once::new());
@@ -68,9 +72,9 @@ impl FolderStore {
         })
     }
 
-    /// Creates the folders above an object, so that they have their rights before it is in them.
+    /// Creates the folders above an object, so that they have the right access rights before the object is in them.
     async fn prepare(&self, location: &Path) -> Result<Destination> {
-        let to = Destination {
+        let destination = Destination {
             file: self.files.path_to_filesystem(location)?,
             root: self.root.clone(),
             is_synced: self.is_synced,
@@ -78,12 +82,12 @@ impl FolderStore {
         let first_write = Arc::clone(&self.first_write);
         let prepared = spawn_blocking(move || {
             first_write.call_once(|| {
-                for name in RELEASED {
-                    let _ = inherit_access(&to.root.join(name), &to.root);
+                for name in LEGACY_FOLDERS {
+                    let _ = inherit_access(&destination.root.join(name), &destination.root);
                 }
             });
-            to.create_folders();
-            to
+            destination.create_folders();
+            destination
         });
         Ok(prepared.await?)
     }
@@ -98,22 +102,24 @@ struct Destination {
 }
 
 impl Destination {
-    /// The file and the folders between it and the root.
-    fn upwards(&self) -> impl Iterator<Item = &Folder> {
+    /// The file, and then each folder above it. The root is not included.
+    fn paths_below_root(&self) -> impl Iterator<Item = &Folder> {
         self.file
             .ancestors()
             .take_while(|path| path.starts_with(&self.root) && *path != self.root)
     }
 
-    /// What fails here is tried again by the write, which reports it.
+    /// Creates the missing folders from the top down. Errors are ignored, because the write then tries to create the
+    /// folders again and reports the error.
     fn create_folders(&self) {
-        let folders: Vec<_> = self.upwards().skip(1).collect();
+        let folders: Vec<_> = self.paths_below_root().skip(1).collect();
         for folder in folders.into_iter().rev() {
             if fs::create_dir(folder).is_ok() {
                 let _ = inherit_access(folder, &self.root);
+                // A folder whose entry is not on disk could vanish in a power cut, together with the file in it.
                 if folder
                     .parent()
-                    .is_some_and(|above| sync_folder(above).is_err())
+                    .is_some_and(|parent_folder| sync_folder(parent_folder).is_err())
                 {
                     let _ = fs::remove_dir(folder);
                 }
@@ -121,10 +127,11 @@ impl Destination {
         }
     }
 
-    /// Sets the rights of the written file, and syncs it if that is left to do.
+    /// Sets the rights of the written file and its folders. If the store does not sync, this syncs the file and the
+    /// folder that holds it.
     async fn finish(self) -> Result<()> {
-        let set = spawn_blocking(move || {
-            for path in self.upwards() {
+        let task = spawn_blocking(move || {
+            for path in self.paths_below_root() {
                 let _ = inherit_access(path, &self.root);
             }
             let mut unsynced = self
@@ -133,10 +140,11 @@ impl Destination {
                 .take(if self.is_synced { 0 } else { 2 });
             unsynced.try_for_each(|path| kinfolio_common::files::sync(&fs::File::open(path)?))
         });
-        set.await?.map_err(store_error)
+        task.await?.map_err(store_error)
     }
 }
 
+/// Wraps an I/O error as an error of `object_store`.
 pub(crate) fn store_error(error: io::Error) -> object_store::Error {
     object_store::Error::Generic {
         store: "folder",
@@ -169,9 +177,9 @@ impl ObjectStore for FolderStore {
         payload: PutPayload,
         options: PutOptions,
     ) -> Result<PutResult> {
-        let to = self.prepare(location).await?;
+        let destination = self.prepare(location).await?;
         let put = self.files.put_opts(location, payload, options).await;
-        let finished = to.finish().await;
+        let finished = destination.finish().await;
         put.and_then(|put| finished.map(|()| put))
     }
 
@@ -180,15 +188,15 @@ impl ObjectStore for FolderStore {
         location: &Path,
         options: PutMultipartOptions,
     ) -> Result<Box<dyn MultipartUpload>> {
-        let to = self.prepare(location).await?;
+        let destination = self.prepare(location).await?;
         let parts = self.files.put_multipart_opts(location, options).await?;
-        Ok(Box::new(Upload { parts, to }))
+        Ok(Box::new(Upload { parts, destination }))
     }
 
     async fn copy_opts(&self, from: &Path, location: &Path, options: CopyOptions) -> Result<()> {
-        let to = self.prepare(location).await?;
+        let destination = self.prepare(location).await?;
         self.files.copy_opts(from, location, options).await?;
-        to.finish().await
+        destination.finish().await
     }
 
     async fn get_opts(&self, location: &Path, options: GetOptions) -> Result<GetResult> {
@@ -215,10 +223,11 @@ impl ObjectStore for FolderStore {
     }
 }
 
+/// A multipart upload that sets the file's rights when it is complete.
 #[derive(Debug)]
 struct Upload {
     parts: Box<dyn MultipartUpload>,
-    to: Destination,
+    destination: Destination,
 }
 
 #[async_trait]
@@ -229,7 +238,7 @@ impl MultipartUpload for Upload {
 
     async fn complete(&mut self) -> Result<PutResult> {
         let put = self.parts.complete().await;
-        let finished = self.to.clone().finish().await;
+        let finished = self.destination.clone().finish().await;
         put.and_then(|put| finished.map(|()| put))
     }
 

@@ -7,7 +7,8 @@ use std::path::PathBuf;
 use kinfolio_common::platform::System;
 use url::Url;
 
-/// The folder of a `file:` URL. That of another system keeps its portable path.
+/// The folder that a `file:` URL names. If the folder belongs to another operating system, the result is its portable
+/// path.
 pub(crate) fn folder_at(url: &Url) -> PathBuf {
     url.to_file_path().unwrap_or_else(|()| {
         let path = percent_encoding::percent_decode_str(url.path()).decode_utf8_lossy();
@@ -18,6 +19,8 @@ pub(crate) fn folder_at(url: &Url) -> PathBuf {
     })
 }
 
+/// The path in the form that it has in a URL, before escaping. A path that is not absolute on this system is returned
+/// as it is, because [`folder_at`] has left it in that form.
 pub(crate) fn portable(folder: &std::path::Path) -> String {
     let path = folder.to_string_lossy();
     if folder.is_absolute() {
@@ -27,14 +30,15 @@ pub(crate) fn portable(folder: &std::path::Path) -> String {
     }
 }
 
-/// Escapes only what a URL would read differently. The ledger knows a backup by this text, so spaces and other
-/// characters must stay as released versions wrote them.
+/// Percent-encodes only the characters that a URL parser would misread. The ledger identifies a backup by this text, so
+/// spaces and other characters must stay as released versions wrote them.
 pub(crate) fn escaped(path: &str) -> String {
-    let characters = path.char_indices().map(|(at, character)| {
-        let next_two = path.as_bytes().get(at + 1..at + 3);
+    let characters = path.char_indices().map(|(index, character)| {
+        let next_two = path.as_bytes().get(index + 1..index + 3);
         let is_misread = match character {
             '%' => next_two.is_some_and(|next| next.iter().all(u8::is_ascii_hexdigit)),
-            ' ' => at + 1 == path.len(),
+            // A parser drops a space at the end.
+            ' ' => index + 1 == path.len(),
             other => matches!(other, '#' | '?' | '\\') || other.is_ascii_control(),
         };
         if is_misread {
@@ -46,7 +50,7 @@ pub(crate) fn escaped(path: &str) -> String {
     characters.collect()
 }
 
-/// Whether it is a folder of Windows on another system, or the reverse.
+/// Whether this is a Windows path while this device runs another system, or the reverse.
 pub(crate) fn is_of_other_system(folder: &std::path::Path) -> bool {
     System::CURRENT.native_path(&portable(folder)).is_none()
 }

@@ -1,4 +1,5 @@
-//! Checks many originals with one listing, which costs a thousandth of the requests.
+//! Checks many originals against one listing of the backup, for example in a scrub. A cloud lists 1,000 objects in one
+//! request, so this costs a thousandth of asking about each original.
 
 use std::collections::HashSet;
 use std::hash::{BuildHasher, RandomState};
@@ -9,7 +10,7 @@ use object_store::path::Path;
 
 use crate::encryption;
 use crate::error::BackupStoreError;
-use crate::layout::{OriginalId, named};
+use crate::layout::{OriginalId, object_path};
 use crate::store::BackupStore;
 
 /// The names and lengths of a backup's originals at one time.
@@ -17,16 +18,17 @@ use crate::store::BackupStore;
 pub struct Inventory {
     backup: BackupStore,
     hasher: RandomState,
+    /// A hash of the stored name and the stored length of each listed object.
     objects: HashSet<u64>,
-    /// The bytes of all listed objects.
+    /// The total length of all listed objects.
     pub bytes: u64,
 }
 
 impl BackupStore {
-    /// Lists the originals.
+    /// Lists the originals. In an encrypted backup the names are hidden, so all encrypted objects are listed.
     ///
     /// # Errors
-    /// The problem with the backup.
+    /// A request to the backup fails.
     pub async fn inventory(&self) -> Result<Inventory, BackupStoreError> {
         let folder = Path::from(if self.is_encrypted() {
             "sealed"
@@ -55,8 +57,9 @@ impl BackupStore {
 }
 
 impl Inventory {
-    /// Checks an original, if possible without a request. It is hashed if it falls into a random sample of about
-    /// `sample_bytes` of the whole backup. The store is also asked about one that `is_doubted`.
+    /// Checks an original, if possible without a request. A random sample of the originals is downloaded and hashed,
+    /// about `sample_bytes` over the whole backup. If `is_doubted` is set, the listing is not trusted, and the store is
+    /// asked about the original.
     ///
     /// # Errors
     /// Same as [`BackupStore::verify_original`].
@@ -68,19 +71,22 @@ impl Inventory {
         is_doubted: bool,
     ) -> Result<(), BackupStoreError> {
         let backup = &self.backup;
-        let path = named("originals", id);
+        let path = object_path("originals", id);
+        // Each original has the chance `sample_bytes / self.bytes`, unless it alone would exceed the sample.
         let is_sampled =
             size <= sample_bytes && u64::from_le_bytes(random()) % self.bytes.max(1) < sample_bytes;
         match self.has(id, size) {
-            true if backup.is_listed_as_archived(&backup.at(&path)) => Err(backup.archived(&path)),
+            true if backup.is_listed_as_archived(&backup.stored_name(&path)) => {
+                Err(backup.archived(&path))
+            }
             true if is_sampled => backup.verify_original(id, size).await,
             true if !is_doubted => Ok(()),
-            // It may have been stored after the listing.
+            // The original is doubted or not listed. It may have been stored after the listing.
             _ => backup.measure_original(id, size).await,
         }
     }
 
-    /// Whether an original of this size was there in its full length.
+    /// Whether the listing had this original with the stored length that belongs to `size`.
     pub fn has(&self, id: OriginalId, size: u64) -> bool {
         let size = if self.backup.is_encrypted() {
             encryption::sealed_length(size)
@@ -90,7 +96,7 @@ impl Inventory {
         self.objects.contains(
             &self
                 .hasher
-                .hash_one((self.backup.at(&named("originals", id)), size)),
+                .hash_one((self.backup.stored_name(&object_path("originals", id)), size)),
         )
     }
 }

@@ -6,7 +6,7 @@
 //!
 //! - `README.txt` and `rescue-originals.py` are for people without Kinfolio. They are never encrypted or hidden.
 //! - `encrypted` exists only in an encrypted backup, and holds that word, encrypted. Its name is not hidden
-//!   (`lock.rs`).
+//!   (`key_check.rs`).
 //! - `kinfolio-backup` is the marker of a folder (`mark.rs`).
 //! - `originals/aa/bb/<id>` is an original, byte for byte. `<id>` is its SHA-256, and `aa` and `bb` are the first two
 //!   pairs of digits. If the photo was purged and added again, `-<generation>` follows: the height of the block that
@@ -40,10 +40,11 @@ use object_store::path::Path;
 /// Length of a chunk of an original. The last one may be shorter.
 pub(crate) const CHUNK_BYTES: u64 = 1 << 20;
 
-/// The extension of the folder with the devices' own objects, see [`crate::unconditional`].
+/// The extension of the folder in which each device stores its own version of a ledger file (`unconditional.rs`).
 pub(crate) const OWN: &str = "own";
 
-/// The SHA-256 of an original's bytes, and its generation.
+/// Identifies an original in a backup by its SHA-256 and its generation. A photo that is purged and added again has a
+/// new generation and so a new name (`original.rs` says why).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, derive_more::Debug)]
 #[debug("OriginalId({self})")]
 pub struct OriginalId {
@@ -52,7 +53,7 @@ pub struct OriginalId {
 }
 
 impl OriginalId {
-    /// The original with this hash when it is stored for the first time.
+    /// The original with this hash in generation 0, which it has until it is purged.
     pub const fn new(sha256: [u8; 32]) -> Self {
         Self {
             sha256,
@@ -60,14 +61,13 @@ impl OriginalId {
         }
     }
 
-    /// The same original in another generation: any number except 0. A number must not be used
-    /// again after the original was deleted.
+    /// The same original in another generation. A generation must not be used again after its original was deleted.
     #[must_use]
     pub const fn with_generation(self, generation: u64) -> Self {
         Self { generation, ..self }
     }
 
-    /// Its generation.
+    /// The generation, which is 0 unless the photo was purged and added again.
     pub const fn generation(self) -> u64 {
         self.generation
     }
@@ -83,8 +83,8 @@ impl fmt::Display for OriginalId {
     }
 }
 
-/// The name of an object that belongs to an original.
-pub(crate) fn named(kind: &str, id: OriginalId) -> Path {
+/// The real name of an object that belongs to an original. `kind` is `originals`, `previews` or `sums`.
+pub(crate) fn object_path(kind: &str, id: OriginalId) -> Path {
     let hex = id.to_string();
     Path::from(format!("{kind}/{}/{}/{hex}", &hex[0..2], &hex[2..4]))
 }
@@ -94,30 +94,33 @@ pub(crate) fn named(kind: &str, id: OriginalId) -> Path {
 pub enum LedgerFile<'a> {
     /// The segment with this number on a branch. `None` is the first branch.
     Segment(Option<&'a str>, u64),
-    /// An entry about an epoch.
+    /// The entry with this number in the list of epochs, which are the branches that were started on purpose.
     Epoch(u64),
-    /// An entry about a device whose blocks differ from those that its branch already has here.
+    /// The entry with this number in the list of forks. A device adds one if its blocks differ from those that its
+    /// branch already has in the backup.
     Fork(u64),
 }
 
 impl LedgerFile<'_> {
-    /// Its name, without the encryption.
+    /// The file's real name. An encrypted backup stores it under another name.
     pub fn path(self) -> Path {
         match self {
-            Self::Segment(line, number) => segment(line, number),
+            Self::Segment(branch, number) => segment(branch, number),
             Self::Epoch(number) => Path::from(format!("epochs/{number:020}")),
             Self::Fork(number) => Path::from(format!("forks/{number:020}")),
         }
     }
 
+    /// The real name of the file's second copy.
     pub(crate) fn spare(self) -> Path {
         Path::from(format!("spare/{}", self.path()))
     }
 }
 
-pub(crate) fn segment(line: Option<&str>, number: u64) -> Path {
-    Path::from(match line {
+/// The real name of a segment. The first branch is `None`, and has no folder of its own.
+pub(crate) fn segment(branch: Option<&str>, number: u64) -> Path {
+    Path::from(match branch {
         None => format!("ledger/{number:020}"),
-        Some(line) => format!("ledger/{line}/{number:020}"),
+        Some(branch) => format!("ledger/{branch}/{number:020}"),
     })
 }

@@ -1,8 +1,9 @@
-//! The files of a link in a cloud, and the signed addresses with which a visitor reads them.
+//! Stores the files of a link in the backup's cloud, and signs the URLs with which a visitor reads them. So relatives
+//! can see an album while all PCs are off. `library/cloud_links.rs` uses this module, and encrypts the files itself.
 //!
-//! Each link has the folder `links/<end>-<id>/`, where `<end>` is the Unix second at which it expires. So any device
-//! can delete an expired folder without knowing anything else about the link. The caller encrypts the files. A
-//! signature is valid for reading one object only, so a link gives no access to the backup beside it.
+//! Each link has the folder `links/<end>-<id>/`, where `<end>` is the Unix second at which the link expires. So any
+//! device can delete an expired folder without knowing anything else about the link. A signature is valid for reading
+//! one object only, so a link gives no access to the backup in the same bucket.
 
 use std::io;
 use std::time::Duration;
@@ -28,8 +29,8 @@ const PAGE: &str = "index.html";
 /// A larger file is uploaded in parts of this size. R2 needs parts of equal size.
 const PART_BYTES: usize = 8 << 20;
 
-/// Azure refuses an address until its own clock has reached the time of signing. Up to this difference, it is worth
-/// waiting for that.
+/// Azure refuses a signed URL until its own clock has reached the time of signing. If the clocks differ by at most this
+/// much, [`LinkFolder::try_page`] waits and tries again.
 const CLOCK_WAIT_MAX: Duration = Duration::from_mins(2);
 
 /// Why a link would not work in this cloud, or would not stay private.
@@ -59,7 +60,8 @@ pub struct LinkFolder {
 }
 
 impl BackupStore {
-    /// The folder of the link with this id, which expires at this Unix second. `None` if the bucket is in no cloud.
+    /// The folder of the link with this id, which expires at the Unix second `expires_s`. `None` if the backup is not
+    /// in a cloud.
     pub fn link_folder(&self, id: &[u8], expires_s: i64) -> Option<LinkFolder> {
         self.cloud.as_ref().map(|_| LinkFolder {
             backup: self.clone(),
@@ -72,7 +74,7 @@ impl LinkFolder {
     /// Writes the link's page, or replaces it.
     ///
     /// # Errors
-    /// The problem with the bucket.
+    /// A request to the backup fails.
     pub async fn put_page(&self, html: Bytes) -> Result<(), BackupStoreError> {
         let path = self.file(PAGE);
         let options = attributes("text/html; charset=utf-8").into();
@@ -88,7 +90,7 @@ impl LinkFolder {
     /// Writes a file. Only one part of it is in memory at a time.
     ///
     /// # Errors
-    /// [`BackupStoreError::Source`] if `pieces` fails, or the problem with the bucket.
+    /// [`BackupStoreError::Source`] if `pieces` fails, or a problem with the backup.
     pub async fn put(
         &self,
         name: &str,
@@ -99,7 +101,7 @@ impl LinkFolder {
         let attributes = attributes("application/octet-stream");
         let mut parts = Parts {
             pieces: pieces.fuse().boxed(),
-            rest: BytesMut::new(),
+            buffer: BytesMut::new(),
         };
         let first = self.next_part(&path, &mut parts).await?;
         if first.len() < PART_BYTES {
@@ -122,6 +124,7 @@ impl LinkFolder {
         sent
     }
 
+    /// Uploads `first` and the remaining parts one after the other, and completes the upload.
     async fn send_parts(
         &self,
         path: &Path,
@@ -149,39 +152,39 @@ impl LinkFolder {
             object: path.to_string(),
             source,
         };
-        while parts.rest.len() < PART_BYTES
+        while parts.buffer.len() < PART_BYTES
             && let Some(piece) = parts.pieces.try_next().await.map_err(unreadable)?
         {
-            parts.rest.extend_from_slice(&piece);
+            parts.buffer.extend_from_slice(&piece);
         }
         Ok(parts
-            .rest
-            .split_to(parts.rest.len().min(PART_BYTES))
+            .buffer
+            .split_to(parts.buffer.len().min(PART_BYTES))
             .freeze())
     }
 
-    /// The addresses at which anybody can read these files for this time.
+    /// Signed URLs with which anybody can read these files until `time` has passed. The order is that of `names`.
     ///
     /// # Errors
     /// [`Obstacle::CannotSign`].
     pub async fn sign(&self, names: &[String], time: Duration) -> Result<Vec<Url>, Obstacle> {
         let signing = self.signing()?;
-        let whole = |name: &String| {
+        // The signer does not add the backup's prefix, as the store does.
+        let with_prefix = |name: &String| {
             signing
                 .prefix
                 .parts()
                 .chain(self.file(name).parts())
                 .collect()
         };
-        let paths: Vec<Path> = names.iter().map(whole).collect();
+        let paths: Vec<Path> = names.iter().map(with_prefix).collect();
         let signed = signing.signer.signed_urls(Method::GET, &paths, time).await;
         signed.map_err(|_| Obstacle::CannotSign)
     }
 
-    /// The signed address of the page, if the credentials and the endpoint are fit for a link. Writes nothing.
-    ///
+    /// The signed URL of the page, if the credentials and the endpoint are suitable for a link. Writes nothing.
     /// # Errors
-    /// Why they are not.
+    /// The [`Obstacle`] that makes them unsuitable.
     pub async fn sign_page(&self, time: Duration) -> Result<Url, Obstacle> {
         let url = self
             .sign(&[PAGE.to_owned()], time)
@@ -212,15 +215,16 @@ impl LinkFolder {
     /// Whether the folder has no file.
     ///
     /// # Errors
-    /// The problem with the bucket.
+    /// A request to the backup fails.
     pub async fn is_empty(&self) -> Result<bool, BackupStoreError> {
         let first = self.backup.store.list(Some(&self.path)).try_next().await;
         Ok(first
-            .map_err(|error| self.backup.error_all(&error))?
+            .map_err(|error| self.backup.error_listing(&error))?
             .is_none())
     }
 
-    /// Fetches the page as a visitor would, without credentials. Returns what keeps it from working as a link.
+    /// Fetches the page from its signed `url` as a visitor would, without credentials. Returns what keeps the link from
+    /// working or from staying private, or `None` if all is well.
     ///
     /// # Errors
     /// The cloud does not answer.
@@ -228,23 +232,25 @@ impl LinkFolder {
         let Ok(signing) = self.signing() else {
             return Ok(Some(Obstacle::CannotSign));
         };
-        let mut answer = self.fetch(signing, url).await?;
-        let apart = clock_difference(answer.headers()).unwrap_or_default();
-        if !answer.status().is_success() && apart <= CLOCK_WAIT_MAX {
-            // The header has only whole seconds.
-            tokio::time::sleep(apart + Duration::from_secs(1)).await;
-            answer = self.fetch(signing, url).await?;
+        let mut response = self.fetch(signing, url).await?;
+        let clock_offset = clock_difference(response.headers()).unwrap_or_default();
+        if !response.status().is_success() && clock_offset <= CLOCK_WAIT_MAX {
+            // The cloud's clock may not have reached the time of signing yet. The extra second is needed because the
+            // header `Date` has only whole seconds.
+            tokio::time::sleep(clock_offset + Duration::from_secs(1)).await;
+            response = self.fetch(signing, url).await?;
         }
-        let is_refused = !answer.status().is_success();
-        if is_skewed(answer.headers()) || is_refused && apart > CLOCK_WAIT_MAX {
+        let is_refused = !response.status().is_success();
+        if is_skewed(response.headers()) || is_refused && clock_offset > CLOCK_WAIT_MAX {
             return Ok(Some(Obstacle::Clock));
         }
         if is_refused {
             return Ok(Some(Obstacle::Refused));
         }
-        if !runs_as_page(answer.headers()) {
+        if !runs_as_page(response.headers()) {
             return Ok(Some(Obstacle::NoPages));
         }
+        // Without the signature, the cloud must refuse the page.
         let mut unsigned = url.clone();
         unsigned.set_query(None);
         let is_public = self.fetch(signing, &unsigned).await?.status().is_success();
@@ -252,7 +258,7 @@ impl LinkFolder {
     }
 
     async fn fetch(&self, signing: &Signing, url: &Url) -> Result<HttpResponse, BackupStoreError> {
-        // The reason of a failure can contain the signature.
+        // The cause of a failure is dropped, because its text can contain the signature.
         let unreachable = || BackupStoreError::Unreachable {
             backup: self.backup.name.to_string(),
             detail: "no connection".to_owned(),
@@ -269,7 +275,7 @@ impl LinkFolder {
     /// Deletes files. Those that do not exist count as deleted.
     ///
     /// # Errors
-    /// The problem with the bucket.
+    /// A request to the backup fails.
     pub async fn delete(&self, names: &[String]) -> Result<(), BackupStoreError> {
         self.delete_objects(names.iter().map(|name| self.file(name)).collect())
             .await
@@ -278,7 +284,7 @@ impl LinkFolder {
     /// Deletes the whole folder.
     ///
     /// # Errors
-    /// The problem with the bucket.
+    /// A request to the backup fails.
     pub async fn delete_all(&self) -> Result<(), BackupStoreError> {
         let listed = self
             .backup
@@ -288,21 +294,23 @@ impl LinkFolder {
         let paths = listed
             .try_collect()
             .await
-            .map_err(|error| self.backup.error_all(&error))?;
+            .map_err(|error| self.backup.error_listing(&error))?;
         self.delete_objects(paths).await?;
-        // Nobody can read the parts of an unfinished upload, and not every key may list them.
+        // A failure is ignored: nobody can read the parts of an unfinished upload, and not every key may list them.
         let _ = self
             .backup
-            .abort_uploads(&self.path, |at, _| at.prefix_matches(&self.path))
+            .abort_uploads(&self.path, |stored_name, _| {
+                stored_name.prefix_matches(&self.path)
+            })
             .await;
         Ok(())
     }
 
-    /// Deletes the folders of all links in this bucket that have expired before this Unix second. The ledger may lack
-    /// some of them, such as one whose PC broke down during the upload.
+    /// Deletes the folders of all links in this backup that have expired before the Unix second `now_s`. This also
+    /// finds links that the ledger lacks, such as one whose PC broke down during the upload.
     ///
     /// # Errors
-    /// The problem with the bucket.
+    /// A request to the backup fails.
     pub async fn delete_expired_neighbours(&self, now_s: i64) -> Result<(), BackupStoreError> {
         let listed = self
             .backup
@@ -310,12 +318,12 @@ impl LinkFolder {
             .list_with_delimiter(Some(&Path::from(LINKS)))
             .await;
         for path in listed
-            .map_err(|error| self.backup.error_all(&error))?
+            .map_err(|error| self.backup.error_listing(&error))?
             .common_prefixes
         {
             if path
                 .filename()
-                .and_then(end_of)
+                .and_then(expiry_of)
                 .is_some_and(|end| end < now_s)
             {
                 let backup = self.backup.clone();
@@ -334,7 +342,7 @@ impl LinkFolder {
             match result {
                 Ok(_) | Err(object_store::Error::NotFound { .. }) => {}
                 Err(error) => {
-                    return Err(self.backup.error_writing(&self.path, &error).of_deletion());
+                    return Err(self.backup.error_writing(&self.path, &error).for_deletion());
                 }
             }
         }
@@ -356,19 +364,22 @@ impl LinkFolder {
 /// A file that is being cut into parts.
 struct Parts<'a> {
     pieces: BoxStream<'a, io::Result<Bytes>>,
-    rest: BytesMut,
+    /// The bytes that were read and belong to no part yet.
+    buffer: BytesMut,
 }
 
-/// Browsers must not keep a file, or they would show it after the link was revoked.
-fn attributes(kind: &'static str) -> Attributes {
+/// The headers with which the cloud serves a file. Browsers must not cache the file, or they would show it after the
+/// link was revoked.
+fn attributes(content_type: &'static str) -> Attributes {
     Attributes::from_iter([
-        (Attribute::ContentType, kind),
+        (Attribute::ContentType, content_type),
         (Attribute::CacheControl, "no-store"),
     ])
 }
 
-/// When the link with a folder of this name expires. `None` for the family's own folders below `links/`.
-fn end_of(folder: &str) -> Option<i64> {
+/// The Unix second at which the link with this folder name expires. `None` if the name is not that of a link, so that a
+/// family's own folder such as `links/2019-holidays` is never deleted.
+fn expiry_of(folder: &str) -> Option<i64> {
     let (end, id) = folder.split_once('-')?;
     let is_id = id.len() == 16 && id.bytes().all(|byte| byte.is_ascii_hexdigit());
     end.parse().ok().filter(|_| is_id && end.len() >= 10)
@@ -382,7 +393,7 @@ fn is_loopback(url: &Url) -> bool {
     }
 }
 
-/// Whether a browser shows an answer with these headers as a page, and runs the script that stands in it.
+/// Whether a browser shows a response with these headers as a page, and runs its inline script.
 fn runs_as_page(headers: &HeaderMap) -> bool {
     let text = |name| {
         header(headers, name)
@@ -394,7 +405,7 @@ fn runs_as_page(headers: &HeaderMap) -> bool {
         policy
             .split(';')
             .map(str::trim)
-            .find(|one| one.starts_with(name))
+            .find(|entry| entry.starts_with(name))
     };
     let scripts = directive("script-src").or_else(|| directive("default-src"));
     text("content-type").starts_with("text/html")
@@ -439,9 +450,12 @@ mod tests {
 
     #[test]
     fn only_folders_of_links_have_an_end() {
-        assert_eq!(end_of("1800000000-0123456789abcdef"), Some(1_800_000_000));
+        assert_eq!(
+            expiry_of("1800000000-0123456789abcdef"),
+            Some(1_800_000_000)
+        );
         for name in ["2019-holidays", "2019-0123456789abcdef", "bookmarks"] {
-            assert_eq!(end_of(name), None, "{name}");
+            assert_eq!(expiry_of(name), None, "{name}");
         }
     }
 }

@@ -1,13 +1,14 @@
-//! Detects whether another folder is mounted at a backup's address. It uses a marker file in the
-//! folder, and the newest segment of the ledger that was seen there.
+//! Keeps an empty mount point or another disk from passing for the backup folder.
 //!
-//! A removed disk leaves an empty folder, and another disk may be mounted there. So both files are
-//! checked before each write, and after each write that counts. Clouds do not need this.
+//! When the disk at `/media/backup` is unplugged, an empty folder remains on the system disk. Photos that were written
+//! there would count as backed up although they are on the same disk as the library. So the folder has a marker file,
+//! and a `Guard` remembers that marker and the newest segment of the ledger. [`BackupStore::ensure_mounted`] looks for
+//! both before a write, and again before a write counts as stored. A file that is being written at the moment of
+//! unplugging can be left below the mount point, but it does not count. Clouds need none of this.
 //!
-//! The marker is JSON with `about`, `household` (its id), `disk` (4 random bytes), `made_ms` (Unix time), `first`,
-//! which is false for a disk that was added, and `address`, at which the household has chosen the backup. A file that
-//! is being written at the moment at which a disk is unmounted can be left below the mount point. It does not count as
-//! stored.
+//! The crate `backup` makes the marker's content. It is JSON with `about`, `household` (its id), `disk` (4 random
+//! bytes), `made_ms` (Unix time), `first`, which is false for a disk that was added, and `address`, at which the
+//! household has chosen the backup.
 
 use std::sync::Arc;
 
@@ -37,11 +38,11 @@ impl BackupStore {
         }
     }
 
-    /// Writes the backup's marker. Returns false if another device was faster; then nothing
-    /// changed. If `replaces` is set, an existing marker is replaced.
+    /// Writes the backup's marker, and returns whether it did. An existing marker, which another device may have just
+    /// written, is overwritten only if `replaces` is set.
     ///
     /// # Errors
-    /// The problem with the backup.
+    /// A request to the backup fails.
     pub async fn set_mark(&self, mark: Bytes, replaces: bool) -> Result<bool, BackupStoreError> {
         let path = Path::from(MARK);
         if replaces {
@@ -51,20 +52,21 @@ impl BackupStore {
         }
     }
 
-    /// The same backup with the name `name`. It works only as long as its folder contains the
-    /// current marker. `is_marked`: whether that could be read. Clouds are not checked.
+    /// Ties this handle to the marker that is in the folder now. Once that marker is gone or different, writes fail
+    /// with [`BackupStoreError::Replaced`]. `name` becomes the backup's name, and `is_marked` says whether the caller
+    /// has accepted the marker as the household's. A cloud is returned unchanged.
     #[must_use]
     pub fn guarded(mut self, name: &str, is_marked: bool) -> Self {
         if let Some(folder) = &self.folder {
-            let mark = folder.join(self.at(&Path::from(MARK)).as_ref());
+            let mark = folder.join(self.stored_name(&Path::from(MARK)).as_ref());
             self.guard = Some(
                 Guard {
-                    bytes: block_in_place(|| std::fs::read(&mark))
+                    marker_bytes: block_in_place(|| std::fs::read(&mark))
                         .ok()
                         .map(Bytes::from),
-                    mark,
+                    marker_path: mark,
                     is_marked,
-                    newest: Mutex::default(),
+                    newest_segment: Mutex::default(),
                     users: Arc::default(),
                 }
                 .into(),
@@ -74,63 +76,67 @@ impl BackupStore {
         self
     }
 
-    /// The same backup with another name in the ledger, such as that of the drive letter which its disk had at first.
+    /// Sets the name under which the ledger records this backup's copies. For example, a disk that is now at `F:` keeps
+    /// the name with `E:`, where it was first used.
     #[must_use]
     pub fn known_as(mut self, ledger_name: &str) -> Self {
         self.ledger_name = Some(ledger_name.into());
         self
     }
 
-    /// Its name with the address that it has on this device. People know it by that.
+    /// The backup's name with the address that it has on this device. People know the backup by this name.
     pub fn local_name(&self) -> String {
         self.name.to_string()
     }
 
-    /// Whether it is a folder with a marker, or a cloud.
+    /// Whether the backup's identity is certain: it is a cloud, or a folder with an accepted marker.
     pub fn is_marked(&self) -> bool {
         let guard = self.guard.as_ref();
         !self.is_folder() || guard.is_some_and(|guard| guard.is_marked)
     }
 
-    /// Whether the folder at its address is still this backup, without a new marker. Sends no
-    /// request to a cloud.
+    /// Whether the folder at the address is still the one that was opened, and no marker has appeared in it since. For
+    /// a cloud this is always true, without a request.
     pub fn is_in_place(&self) -> bool {
         let guard = self.guard.as_ref();
-        self.is_mounted().is_ok() && !guard.is_some_and(|guard| guard.is_outdated())
+        self.ensure_mounted().is_ok() && !guard.is_some_and(|guard| guard.is_outdated())
     }
 
-    /// Whether an original is being written to its folder or verified there. That work notices a missing disk.
+    /// Whether an original is being written to the folder or verified there. That work notices a missing disk by
+    /// itself, so a caller need not wait for the disk to find out.
     pub fn is_busy(&self) -> bool {
         self.guard
             .as_ref()
             .is_some_and(|guard| Arc::strong_count(&guard.users) > 1)
     }
 
-    /// It is busy until the result is dropped.
+    /// Makes [`BackupStore::is_busy`] true until the result is dropped.
     pub(crate) fn keep_busy(&self) -> Option<Arc<()>> {
         self.guard.as_ref().map(|guard| Arc::clone(&guard.users))
     }
 
-    /// Notes that it holds this segment. If the segment is missing later, it is another or an older
-    /// backup.
-    pub fn expect_segment(&self, line: Option<&str>, number: u64) {
+    /// Records that the folder holds this segment. If the segment is missing later, the folder counts as replaced, as
+    /// when somebody has put an older copy of the backup there.
+    pub fn expect_segment(&self, branch: Option<&str>, number: u64) {
         if let (Some(folder), Some(guard)) = (&self.folder, &self.guard) {
-            let segment = folder.join(self.at(&segment(line, number)).as_ref());
-            let mut newest = guard.newest.lock();
+            let segment = folder.join(self.stored_name(&segment(branch, number)).as_ref());
+            let mut newest = guard.newest_segment.lock();
             *newest = Some(segment);
         }
     }
 
-    /// Checks that the folder is still mounted. Otherwise the next write would create it again on
-    /// the wrong disk.
-    pub(crate) fn is_mounted(&self) -> Result<(), BackupStoreError> {
+    /// Checks that the folder exists and still matches its guard. Without this check, a write would create the backup's
+    /// folders again on the wrong disk. Always succeeds for a cloud.
+    pub(crate) fn ensure_mounted(&self) -> Result<(), BackupStoreError> {
         let backup = || self.name.to_string();
         let Some(folder) = &self.folder else {
             return Ok(());
         };
         block_in_place(|| match &self.guard {
             _ if !folder.is_dir() => Err(BackupStoreError::NoSuchBucket { backup: backup() }),
-            Some(guard) if !guard.holds() => Err(BackupStoreError::Replaced { backup: backup() }),
+            Some(guard) if !guard.matches_folder() => {
+                Err(BackupStoreError::Replaced { backup: backup() })
+            }
             _ => Ok(()),
         })
     }

@@ -1,4 +1,5 @@
-//! Opens the store behind an address. It sends no request.
+//! Builds the `ObjectStore` for an address: a `FolderStore`, or a client for Azure or S3 with its credentials, timeouts
+//! and retries. `BackupStore::open` calls this module. No request is sent, so wrong credentials show only later.
 
 use std::sync::{Arc, Once};
 use std::time::Duration;
@@ -17,17 +18,17 @@ use crate::credentials::{self, SetupError, Variables, is_on};
 use crate::error::BackupStoreError;
 use crate::folder_store::FolderStore;
 
-/// Default timeouts, which `AZURE_*` or `AWS_*` can override. A store that does not answer is
-/// reported within half a minute, but a slow connection gets enough time.
-const CLIENT: [(ClientConfigKey, &str); 3] = [
+/// Default timeouts, which `AZURE_*` or `AWS_*` can override. A store that does not answer is reported within half a
+/// minute, but a slow connection gets enough time.
+const DEFAULT_TIMEOUTS: [(ClientConfigKey, &str); 3] = [
     (ClientConfigKey::ConnectTimeout, "5 seconds"),
-    // Restarts with each received piece. An upload gets more time, by its length.
+    // This timeout restarts with each received piece. `connection.rs` gives an upload more time, by its length.
     (ClientConfigKey::ReadTimeout, "2 minutes"),
     // A long video is read back in one request.
     (ClientConfigKey::Timeout, "7 days"),
 ];
 
-/// Retries of a request after a temporary error.
+/// How often a request is repeated after a temporary error, within [`RETRY_TIME_MAX`].
 const RETRIES_MAX: usize = 3;
 const RETRY_TIME_MAX: Duration = Duration::from_secs(20);
 
@@ -36,23 +37,23 @@ type Opened = (Arc<dyn ObjectStore>, Option<Arc<Cloud>>);
 
 /// Opens the store behind an address with the settings in `variables`. Sends no request.
 pub(crate) fn open(address: &Address, variables: &Variables) -> Result<Opened, BackupStoreError> {
-    let setup = |reason: String| BackupStoreError::BadSetup {
+    let bad_setup = |reason: String| BackupStoreError::BadSetup {
         backup: address.to_string(),
         reason,
     };
-    // A builder rejects settings, and its error never contains a secret.
-    let refused = |error: object_store::Error| match error {
-        object_store::Error::Generic { source, .. } => setup(source.to_string()),
-        other => setup(other.to_string()),
+    // Unlike the error of a request, the error of a builder contains no secret, so its text can be shown.
+    let builder_error = |error: object_store::Error| match error {
+        object_store::Error::Generic { source, .. } => bad_setup(source.to_string()),
+        other => bad_setup(other.to_string()),
     };
-    let incomplete = |error| match error {
-        SetupError::Wrong(reason) => setup(reason),
+    let settings_error = |error| match error {
+        SetupError::Wrong(reason) => bad_setup(reason),
         SetupError::NoCredentials(how) => BackupStoreError::NoCredentials {
             backup: address.to_string(),
             how,
         },
     };
-    match &address.place {
+    match &address.storage {
         Storage::Folder(folder) => {
             // Windows would look for a path of Linux on the current drive.
             if !folder.is_absolute() || !block_in_place(|| folder.is_dir()) {
@@ -60,17 +61,20 @@ pub(crate) fn open(address: &Address, variables: &Variables) -> Result<Opened, B
                     backup: address.to_string(),
                 });
             }
-            Ok((Arc::new(FolderStore::open(folder).map_err(refused)?), None))
+            Ok((
+                Arc::new(FolderStore::open(folder).map_err(builder_error)?),
+                None,
+            ))
         }
         Storage::Azure(container) => {
-            bring_tls();
+            install_tls_provider();
             let mut builder = MicrosoftAzureBuilder::new();
-            for (key, value) in CLIENT {
+            for (key, value) in DEFAULT_TIMEOUTS {
                 builder = builder.with_config(AzureConfigKey::Client(key), value);
             }
-            let builder = credentials::azure(builder, variables).map_err(incomplete)?;
+            let builder = credentials::azure(builder, variables).map_err(settings_error)?;
             let get = |key| builder.get_config_value(&key);
-            // An account's key is used instead of a token.
+            // `object_store` prefers an account key, so a SAS token matters only without one.
             let token =
                 get(AzureConfigKey::SasKey).filter(|_| get(AzureConfigKey::AccessKey).is_none());
             let can_sign = token.is_none() && !is_on(get(AzureConfigKey::SkipSignature).as_deref());
@@ -78,26 +82,28 @@ pub(crate) fn open(address: &Address, variables: &Variables) -> Result<Opened, B
             let store = builder
                 .with_http_connector(connector.clone())
                 .with_container_name(container)
-                .with_retry(retry())
+                .with_retry(retry_config())
                 .build()
-                .map_err(refused)?;
-            Ok(in_cloud(address, store, connector, None, can_sign))
+                .map_err(builder_error)?;
+            Ok(finish_cloud_store(
+                address, store, connector, None, can_sign,
+            ))
         }
-        Storage::S3(backup) => {
-            bring_tls();
+        Storage::S3(bucket) => {
+            install_tls_provider();
             let mut builder = AmazonS3Builder::new();
-            for (key, value) in CLIENT {
+            for (key, value) in DEFAULT_TIMEOUTS {
                 builder = builder.with_config(AmazonS3ConfigKey::Client(key), value);
             }
-            let builder = credentials::aws(builder, variables).map_err(incomplete)?;
+            let builder = credentials::aws(builder, variables).map_err(settings_error)?;
             let unsigned = builder.get_config_value(&AmazonS3ConfigKey::SkipSignature);
             let connector = Connector::new(None);
             let store = builder
                 .with_http_connector(connector.clone())
-                .with_bucket_name(backup)
-                .with_retry(retry())
+                .with_bucket_name(bucket)
+                .with_retry(retry_config())
                 .build()
-                .map_err(refused)?;
+                .map_err(builder_error)?;
             // To sign without credentials, `object_store` would ask a metadata address for some.
             let can_sign = !is_on(unsigned.as_deref());
             let client = connector.client().filter(|_| can_sign);
@@ -106,12 +112,15 @@ pub(crate) fn open(address: &Address, variables: &Variables) -> Result<Opened, B
                 client,
                 prefix: address.prefix.clone(),
             });
-            Ok(in_cloud(address, store, connector, uploads, can_sign))
+            Ok(finish_cloud_store(
+                address, store, connector, uploads, can_sign,
+            ))
         }
     }
 }
 
-fn in_cloud(
+/// Confines a cloud's store to the address's prefix, and collects the parts of its [`Cloud`].
+fn finish_cloud_store(
     address: &Address,
     store: impl ObjectStore + Signer + Clone,
     connector: Connector,
@@ -138,7 +147,7 @@ fn in_cloud(
     )
 }
 
-fn retry() -> RetryConfig {
+fn retry_config() -> RetryConfig {
     RetryConfig {
         backoff: BackoffConfig {
             init_backoff: Duration::from_millis(100),
@@ -150,9 +159,8 @@ fn retry() -> RetryConfig {
     }
 }
 
-/// Installs the TLS provider that the other crates use, unless the process has already installed
-/// one.
-fn bring_tls() {
+/// Installs the TLS provider that the other crates use, unless the process has already installed one.
+fn install_tls_provider() {
     static ONCE: Once = Once::new();
     ONCE.call_once(|| {
         let _ = rustls::crypto::ring::default_provider().install_default();

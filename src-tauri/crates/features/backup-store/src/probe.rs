@@ -1,5 +1,8 @@
-//! Finds out what a store can do: whether it respects the condition of a write, and whether this
-//! device may delete there.
+//! Tests what a store can do, by writing and deleting small objects below `probe/`.
+//!
+//! Stores that call themselves compatible with S3 differ. Some accept "create only if absent" and overwrite the object
+//! anyway, so two PCs could replace each other's segments. Such a store needs the scheme in `unconditional.rs`. Others
+//! refuse deletions or keep old versions, so purged photos stay there, and the user should know that.
 
 use bytes::Bytes;
 use kinfolio_environment::random;
@@ -10,92 +13,103 @@ use crate::error::{BackupStoreError, is_not_implemented};
 use crate::store::BackupStore;
 
 impl BackupStore {
-    /// Whether the store creates an object only if it does not exist. Some refuse this condition,
-    /// and some accept it but overwrite the object anyway. The first call writes a small object and
-    /// tries to delete it.
+    /// Whether the store supports conditional writes, which create an object only if it does not exist. The first call
+    /// tests this with a small object, and later calls return the same result.
     ///
     /// # Errors
-    /// The problem with the backup.
+    /// A request to the backup fails.
     pub async fn is_conditional(&self) -> Result<bool, BackupStoreError> {
-        let known = &self.abilities.conditional;
-        known.get_or_try_init(|| self.probe()).await.copied()
+        let cached = &self.capabilities.conditional;
+        cached
+            .get_or_try_init(|| self.probe_conditional_writes())
+            .await
+            .copied()
     }
 
-    /// Checks that this device could delete the object of [`BackupStore::is_conditional`]. Sends a
-    /// request only if that has failed so far.
+    /// Checks that this device may delete in the backup. If an earlier probe could not delete its object, this tries
+    /// again. Otherwise it sends no request.
     ///
     /// # Errors
     /// [`BackupStoreError::DeleteDenied`], [`BackupStoreError::Locked`], or another problem with the backup.
     pub async fn check_deletion(&self) -> Result<(), BackupStoreError> {
-        let leftover = self.abilities.leftover.lock().clone();
+        let leftover = self.capabilities.leftover.lock().clone();
         if let Some(path) = leftover {
             self.delete(&path).await?;
-            *self.abilities.leftover.lock() = None;
+            *self.capabilities.leftover.lock() = None;
         }
         Ok(())
     }
 
     /// Writes an object and deletes it. Returns whether the store keeps it as an earlier version.
     pub(crate) async fn probe_deletion(&self) -> Result<bool, BackupStoreError> {
-        // With one name, a store that deletes nothing does not collect these objects.
+        // The name is always the same, so these objects do not pile up in a store that refuses deletions.
         let path = Path::from("probe/deletion");
-        let bytes = self.seal(&path, Bytes::from_static(b"deletion"))?;
-        let put = self.store.put(&self.at(&path), bytes.into()).await;
+        let bytes = self.encrypt(&path, Bytes::from_static(b"deletion"))?;
+        let put = self.store.put(&self.stored_name(&path), bytes.into()).await;
         let put = put.map_err(|error| self.error_writing(&path, &error))?;
         if let Err(error) = self.delete(&path).await {
-            *self.abilities.leftover.lock() = Some(path);
+            *self.capabilities.leftover.lock() = Some(path);
             return Err(error);
         }
+        // S3 uses the id "null" for an object that is not versioned.
         Ok(match put.version.filter(|version| version != "null") {
             Some(version) => self.may_have_version(&path, version).await,
             None => false,
         })
     }
 
-    /// Asks for a version of a deleted object. Its id proves nothing, because Cloudflare R2 sends ids and keeps no
-    /// versions. Credentials that may not read versions leave it open, and then the warning is the safer answer.
+    /// Whether a version of a deleted object may still exist. The id alone proves nothing, because Cloudflare R2 sends
+    /// ids and keeps no versions. If the credentials may not read versions, the result is true, because a needless
+    /// warning is the safer mistake.
     async fn may_have_version(&self, path: &Path, version: String) -> bool {
         let options = GetOptions {
             version: Some(version),
             ..GetOptions::default()
         };
-        match self.store.get_opts(&self.at(path), options).await {
+        match self.store.get_opts(&self.stored_name(path), options).await {
             Ok(_) => true,
             Err(object_store::Error::NotFound { .. }) => false,
             Err(error) => !is_not_implemented(&error),
         }
     }
 
-    async fn probe(&self) -> Result<bool, BackupStoreError> {
-        self.is_mounted()?;
+    /// Runs the test for [`BackupStore::is_conditional`], and deletes its object.
+    async fn probe_conditional_writes(&self) -> Result<bool, BackupStoreError> {
+        self.ensure_mounted()?;
         let path = probe_path();
-        let keeps = self.keeps_first(&path).await;
-        // A store that deletes nothing still holds a backup.
-        if self.delete(&path).await.is_err() && keeps.is_ok() {
-            *self.abilities.leftover.lock() = Some(path);
+        let is_conditional = self.refuses_second_create(&path).await;
+        // A refused deletion is no error here, because such a store can still hold a backup. `check_deletion` reports
+        // it.
+        if self.delete(&path).await.is_err() && is_conditional.is_ok() {
+            *self.capabilities.leftover.lock() = Some(path);
         }
-        keeps
+        is_conditional
     }
 
-    async fn keeps_first(&self, path: &Path) -> Result<bool, BackupStoreError> {
-        let at = self.at(path);
+    /// Creates the same object twice. Returns whether the store has refused the second write and kept the first
+    /// content.
+    async fn refuses_second_create(&self, path: &Path) -> Result<bool, BackupStoreError> {
+        let stored_name = self.stored_name(path);
         let mut created = Vec::new();
         for text in ["first", "second"] {
-            let bytes = self.seal(path, Bytes::from_static(text.as_bytes()))?;
+            let bytes = self.encrypt(path, Bytes::from_static(text.as_bytes()))?;
             created.push(match &self.folder {
-                Some(folder) => self.create_in_folder(folder, path, &at, bytes).await?,
-                None => match self.put_conditionally(&at, bytes).await {
+                Some(folder) => {
+                    self.create_in_folder(folder, path, &stored_name, bytes)
+                        .await?
+                }
+                None => match self.put_conditionally(&stored_name, bytes).await {
                     Err(error) if is_not_implemented(&error) => return Ok(false),
                     put => put.map_err(|error| self.error_writing(path, &error))?,
                 },
             });
         }
-        // The first write may count as refused: if its answer is lost, it is sent again.
+        // The result of the first write is ignored. If its response was lost, the write was repeated and then refused.
         Ok(created.last() == Some(&false) && self.read(path).await? == "first")
     }
 }
 
-/// A path without an object.
+/// A random name that no object has yet.
 pub(crate) fn probe_path() -> Path {
     Path::from(format!("probe/{}", hex::encode(random::<16>())))
 }

@@ -1,4 +1,6 @@
-//! Finds out what a cloud does beyond storing objects, and says what people should know about it.
+//! Examines a cloud for behaviour that its user should know about, although it does not stop the backup. For example, a
+//! bucket that keeps old versions still holds purged photos and charges for them. The crate `backup` shows the remarks
+//! in the status.
 
 use std::sync::atomic::Ordering::Relaxed;
 use std::time::{Duration, SystemTime};
@@ -6,12 +8,12 @@ use std::time::{Duration, SystemTime};
 use crate::error::BackupStoreError;
 use crate::store::BackupStore;
 
-/// Something that a cloud does, and that people should know.
+/// A warning about a cloud's settings or credentials.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remark {
-    /// What it is about.
+    /// What the remark is about.
     pub kind: RemarkKind,
-    /// What it means, and what to do.
+    /// The text for people, which says what this means and what to do.
     pub text: String,
 }
 
@@ -24,7 +26,7 @@ pub enum RemarkKind {
     RefusesDeletion,
     /// The credentials do not allow to list or abort unfinished uploads.
     KeepsUnfinishedUploads,
-    /// The SAS token has an end.
+    /// The SAS token has an expiry date, which may still be far away.
     TokenExpires {
         /// In Unix milliseconds.
         at_ms: i64,
@@ -32,11 +34,11 @@ pub enum RemarkKind {
 }
 
 impl BackupStore {
-    /// Finds out what the cloud does. It writes and deletes a small object, and aborts uploads that were abandoned.
-    /// There is nothing to find out about a folder.
+    /// Returns the remarks about a cloud, and none for a folder. To find them, it writes and deletes a small object,
+    /// and aborts abandoned uploads.
     ///
     /// # Errors
-    /// The problem with the backup.
+    /// A request to the backup fails.
     pub async fn examine(&self) -> Result<Vec<Remark>, BackupStoreError> {
         let Some(cloud) = &self.cloud else {
             return Ok(Vec::new());
@@ -61,7 +63,8 @@ impl BackupStore {
             }
             Err(error) => return Err(error),
         }
-        // Other errors mean that the store does not know these requests, or the next examination repeats them.
+        // Other errors are ignored. Either the store does not know these requests, or the next examination repeats
+        // them.
         if let Err(BackupStoreError::Denied { .. }) = self.abort_abandoned_uploads().await {
             remark(
                 RemarkKind::KeepsUnfinishedUploads,

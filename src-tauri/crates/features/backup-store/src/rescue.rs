@@ -1,8 +1,11 @@
-//! Finds the originals and segments to which no record leads.
+//! Finds the originals and segments in a backup that the ledger does not mention, so that a restore from a damaged
+//! backup can still bring those photos back. `backup/restore/unrecorded.rs` names all objects that it knows in
+//! [`ExpectedObjects`], lists the others, which are the *strays*, and identifies each stray.
 //!
-//! An encrypted object is authenticated with its real name, and that of an original contains its hash. So such an
-//! object is decrypted without a check and hashed. If the name that follows from the hash is the object's, it is that
-//! original, and is then read and checked like any other.
+//! In an encrypted backup, a stray's name says nothing, and its tags cannot be verified without its real name. But an
+//! original's real name contains its hash. So the stray is decrypted without verification and hashed. If the stored
+//! name that follows from this hash is the stray's name, the stray is that original, and can then be read and verified
+//! like any other.
 
 use std::collections::HashSet;
 
@@ -12,74 +15,80 @@ use object_store::ObjectStoreExt;
 use object_store::path::Path;
 use ring::digest::{Context, SHA256};
 
-use crate::encryption::{HEAD_BYTES, SEALED, Seal, TAG_BYTES};
+use crate::encryption::{HEADER_BYTES, SEALED, Seal, TAG_BYTES};
 use crate::error::BackupStoreError;
-use crate::layout::{CHUNK_BYTES, LedgerFile, OriginalId, named};
+use crate::layout::{CHUNK_BYTES, LedgerFile, OriginalId, object_path};
 use crate::store::BackupStore;
 
-/// How segments and votes begin.
-const LEDGER_MARK: &[u8] = b"kinfolio";
+/// The first bytes of segments and votes.
+const LEDGER_MAGIC: &[u8] = b"kinfolio";
 
-/// No segment is longer.
+/// An upper bound for the length of a segment. A longer object is not read into memory.
 const SEGMENT_BYTES_MAX: u64 = 80 << 20;
 
-/// No household has more checkpoints.
+/// An upper bound for the number of checkpoints. Manifests with lower numbers are expected.
 const CHECKPOINTS_MAX: u64 = 4096;
 
-/// The objects of a backup that records lead to.
+/// The objects of a backup that the caller can account for. [`BackupStore::expected`] creates this set.
 #[derive(Debug)]
-pub struct Expected {
+pub struct ExpectedObjects {
     backup: BackupStore,
+    /// The stored names of objects and of whole folders.
     names: HashSet<Path>,
 }
 
-/// An object that is not expected.
+/// An object in the backup that is not among the [`ExpectedObjects`].
 #[derive(Debug)]
 pub struct Stray {
-    at: Path,
+    stored_name: Path,
     size: u64,
 }
 
-/// What such an object is.
+/// What a [`Stray`] has turned out to be.
 #[derive(Debug)]
 pub enum StrayContent {
     /// An original with this length, unless it turns out to be damaged.
     Original(OriginalId, u64),
     /// Perhaps a segment of the ledger. The bytes are not authenticated.
     Ledger(Bytes),
-    /// Something else, or it is damaged.
+    /// Neither of these, or an object that is damaged or cannot be read.
     Other,
 }
 
-impl Expected {
-    /// Adds an original.
+impl ExpectedObjects {
+    /// Expects an original and its previews.
     pub fn original(&mut self, id: OriginalId) {
         for kind in ["originals", "previews"] {
-            self.add(&named(kind, id));
+            self.add(&object_path(kind, id));
         }
     }
 
-    /// Adds a file of the ledger.
+    /// Expects a file of the ledger and its spare.
     pub fn file(&mut self, file: LedgerFile<'_>) {
         self.add(&file.path());
         self.add(&file.spare());
     }
 
-    fn add(&mut self, real: &Path) {
-        self.names.insert(self.backup.at(real));
+    fn add(&mut self, real_name: &Path) {
+        self.names.insert(self.backup.stored_name(real_name));
     }
 
-    /// The objects of a folder, such as the bundles, count as that folder.
-    fn has(&self, at: &Path) -> bool {
-        let folder = at.as_ref().rsplit_once('/').map(|(folder, _)| folder);
+    /// Whether the object or its folder is expected. That covers the bundles in `pending`, and the objects in
+    /// `<name>.own` if `<name>` is expected.
+    fn has(&self, stored_name: &Path) -> bool {
+        let folder = stored_name
+            .as_ref()
+            .rsplit_once('/')
+            .map(|(folder, _)| folder);
         let folder = folder.map(|folder| Path::from(folder.trim_end_matches(".own")));
-        self.names.contains(at) || folder.is_some_and(|folder| self.names.contains(&folder))
+        self.names.contains(stored_name)
+            || folder.is_some_and(|folder| self.names.contains(&folder))
     }
 
-    /// Lists all other objects that may be originals or segments.
+    /// Lists the objects that are not expected and may be originals or segments.
     ///
     /// # Errors
-    /// The problem with the backup.
+    /// A request to the backup fails.
     pub async fn strays(&self) -> Result<Vec<Stray>, BackupStoreError> {
         let backup = &self.backup;
         let folders: &[&str] = if backup.is_encrypted() {
@@ -90,12 +99,12 @@ impl Expected {
         let mut strays = Vec::new();
         for folder in folders {
             let mut listed = backup.store.list(Some(&Path::from(*folder)));
-            let failed = |error| backup.error_all(&error);
+            let failed = |error| backup.error_listing(&error);
             while let Some(found) = listed.try_next().await.map_err(failed)? {
                 if !self.has(&found.location) {
-                    let at = found.location;
+                    let stored_name = found.location;
                     let size = found.size;
-                    strays.push(Stray { at, size });
+                    strays.push(Stray { stored_name, size });
                 }
             }
         }
@@ -104,9 +113,9 @@ impl Expected {
 }
 
 impl BackupStore {
-    /// The objects that any backup may have.
-    pub fn expected(&self) -> Expected {
-        let mut expected = Expected {
+    /// Starts a set of expected objects with those that any backup may have: markers, manifests and bundles.
+    pub fn expected(&self) -> ExpectedObjects {
+        let mut expected = ExpectedObjects {
             backup: self.clone(),
             names: HashSet::new(),
         };
@@ -118,7 +127,8 @@ impl BackupStore {
         expected
     }
 
-    /// Finds out what an object is. An original may be of any generation below `generations`.
+    /// Finds out what a stray is, which may download all of it. In an encrypted backup, an original is recognised only
+    /// if its generation is below `generations`.
     ///
     /// # Errors
     /// A problem with the whole backup.
@@ -127,19 +137,21 @@ impl BackupStore {
         stray: &Stray,
         generations: u64,
     ) -> Result<StrayContent, BackupStoreError> {
-        let found = match &self.seal {
-            Some(seal) => self.identify_sealed(seal, stray, generations).await,
+        let found = match &self.encryption {
+            Some(keys) => self.identify_sealed(keys, stray, generations).await,
             None => self.identify_plain(stray).await,
         };
         match found {
+            // One unreadable object must not stop the restore. In a folder, a bad sector shows as `Failed`.
             Err(error) if !error.is_about_all() => Ok(StrayContent::Other),
             Err(BackupStoreError::Failed { .. }) if self.is_folder() => Ok(StrayContent::Other),
             found => found,
         }
     }
 
+    /// In an unencrypted backup, the file name `<hash>` or `<hash>-<generation>` identifies an original.
     async fn identify_plain(&self, stray: &Stray) -> Result<StrayContent, BackupStoreError> {
-        let name = stray.at.filename().unwrap_or_default();
+        let name = stray.stored_name.filename().unwrap_or_default();
         let (hash, generation) = name.split_once('-').unwrap_or((name, "0"));
         let mut sha256 = [0; 32];
         if hex::decode_to_slice(hash, &mut sha256).is_ok()
@@ -151,21 +163,25 @@ impl BackupStore {
         if stray.size > SEGMENT_BYTES_MAX {
             return Ok(StrayContent::Other);
         }
-        let bytes = self.read_raw(&stray.at, &stray.at).await?;
+        let bytes = self
+            .read_raw(&stray.stored_name, &stray.stored_name)
+            .await?;
         Ok(StrayContent::Ledger(bytes))
     }
 
+    /// Decrypts a stray without verifying it, and hashes it, as the module's header describes.
     async fn identify_sealed(
         &self,
-        seal: &Seal,
+        keys: &Seal,
         stray: &Stray,
         generations: u64,
     ) -> Result<StrayContent, BackupStoreError> {
-        let failed = |error| self.error(&stray.at, &error);
-        let found = self.store.get(&stray.at).await.map_err(failed)?;
+        let failed = |error| self.error(&stray.stored_name, &error);
+        let found = self.store.get(&stray.stored_name).await.map_err(failed)?;
         let mut pieces = found.into_stream();
         let mut buffer = BytesMut::new();
-        let mut next = async |length: u64| {
+        // Returns the next `length` bytes, or fewer at the end of the object.
+        let mut read_bytes = async |length: u64| {
             while (buffer.len() as u64) < length
                 && let Some(piece) = pieces.try_next().await.map_err(failed)?
             {
@@ -173,37 +189,46 @@ impl BackupStore {
             }
             Ok::<_, BackupStoreError>(buffer.split_to(buffer.len().min(length as usize)))
         };
-        let Ok(cipher) = seal.resume(&stray.at, &next(HEAD_BYTES).await?) else {
+        let Ok(cipher) =
+            keys.cipher_for_header(&stray.stored_name, &read_bytes(HEADER_BYTES).await?)
+        else {
             return Ok(StrayContent::Other);
         };
         let chunks = stray
             .size
-            .saturating_sub(HEAD_BYTES)
+            .saturating_sub(HEADER_BYTES)
             .div_ceil(CHUNK_BYTES + TAG_BYTES);
         let mut hash = Context::new(&SHA256);
         let mut size = 0;
-        let mut ledger = None;
+        let mut ledger_bytes = None;
         for chunk in 0..chunks {
-            let sealed = next(CHUNK_BYTES + TAG_BYTES).await?;
+            let sealed = read_bytes(CHUNK_BYTES + TAG_BYTES).await?;
             let Ok(bytes) = cipher.open_unchecked(chunk, chunk + 1 == chunks, &sealed) else {
                 return Ok(StrayContent::Other);
             };
-            if chunk == 0 && bytes.starts_with(LEDGER_MARK) && stray.size <= SEGMENT_BYTES_MAX {
-                ledger = Some(Vec::new());
+            if chunk == 0 && bytes.starts_with(LEDGER_MAGIC) && stray.size <= SEGMENT_BYTES_MAX {
+                ledger_bytes = Some(Vec::new());
             }
-            if let Some(ledger) = &mut ledger {
-                ledger.extend_from_slice(&bytes);
+            if let Some(ledger_bytes) = &mut ledger_bytes {
+                ledger_bytes.extend_from_slice(&bytes);
             }
             hash.update(&bytes);
             size += bytes.len() as u64;
         }
         let mut sha256 = [0; 32];
         sha256.copy_from_slice(hash.finish().as_ref());
-        // There may be thousands of votes, and trying each generation takes time.
-        let generations = if ledger.is_some() { 1 } else { generations };
-        let mut ids = (0..generations).map(|one| OriginalId::new(sha256).with_generation(one));
-        let id = ids.find(|&id| self.at(&named("originals", id)) == stray.at);
-        Ok(match (id, ledger) {
+        // An object that begins like a file of the ledger is hardly an original. There may be thousands of votes, and
+        // trying each generation for each vote would take long.
+        let generations = if ledger_bytes.is_some() {
+            1
+        } else {
+            generations
+        };
+        let mut ids =
+            (0..generations).map(|generation| OriginalId::new(sha256).with_generation(generation));
+        let id =
+            ids.find(|&id| self.stored_name(&object_path("originals", id)) == stray.stored_name);
+        Ok(match (id, ledger_bytes) {
             (Some(id), _) => StrayContent::Original(id, size),
             (None, Some(bytes)) => StrayContent::Ledger(bytes.into()),
             (None, None) => StrayContent::Other,
@@ -212,7 +237,7 @@ impl BackupStore {
 }
 
 impl OriginalId {
-    /// The hash of its bytes.
+    /// The SHA-256 of the original's bytes.
     pub fn sha256(&self) -> [u8; 32] {
         self.sha256
     }

@@ -1,11 +1,13 @@
-//! Segments of the ledger: small objects that are written in one request.
+//! Stores and reads the ledger's segments, which are files with consecutive blocks, and the entries about epochs. The
+//! end of this header describes the binary format of the ledger, which this crate itself never parses.
 //!
-//! The segments of each branch are numbered from 0 without gaps, so that a reader needs no list.
-//! Only a damaged one is overwritten. If a number is already used for another segment, there are two
-//! histories. The segments of the first branch are in `ledger/`, and those of an epoch in a folder
-//! with its name. The objects in `epochs/` list the epochs and are numbered in the same way.
+//! The segments of each branch are numbered from 0 without gaps, so a reader needs no listing. A segment is never
+//! overwritten, unless it is damaged. If a PC finds other blocks under the number that it wants to write, for example
+//! after an old disk image was put back, [`Segment::Other`] tells it so, and the history in the backup stays.
 //!
-//! In a store without conditional writes, one number can have several objects: see `unconditional`.
+//! The segments of the first branch are in `ledger/`, and those of another branch in a subfolder. The entries in
+//! `epochs/` are numbered in the same way. In a store without conditional writes, one number can have several objects
+//! (`unconditional.rs`).
 //!
 //! In the binary files of the ledger, numbers are little-endian. A *blob* is a length (4 bytes) and that many bytes. A
 //! *list* is a count (4 bytes) and that many items. An *author* is a device's id (16 bytes), and the counter and nonce
@@ -37,69 +39,72 @@ use crate::store::BackupStore;
 /// The result of storing a segment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Segment {
-    /// It was stored now.
+    /// The segment was stored now.
     Created,
     /// The same segment was already there.
     Same,
-    /// Another segment is there, perhaps beside this one. It was not changed.
+    /// The number is taken by a different or unreadable segment, which was not changed. In a store without conditional
+    /// writes, the new segment may have been stored beside it.
     Other,
 }
 
 impl BackupStore {
-    /// Stores a segment of a branch of the ledger (`None`: the first branch), unless there already
-    /// is one with its number.
-    ///
+    /// Stores a segment and its spare, unless the branch already has a segment with this number. The first branch is
+    /// `None`.
     /// # Errors
-    /// The problem with the backup. It is then unknown whether the segment was stored: try again.
+    /// A request to the backup fails. The segment may have been stored anyway, so try again.
     pub async fn create_segment(
         &self,
-        line: Option<&str>,
+        branch: Option<&str>,
         number: u64,
         bytes: Bytes,
     ) -> Result<Segment, BackupStoreError> {
-        let file = LedgerFile::Segment(line, number);
+        let file = LedgerFile::Segment(branch, number);
         if self.create_file(file, bytes.clone()).await? {
             return Ok(Segment::Created);
         }
-        let there = self.first_copies(file).await?;
-        if there.is_empty() || there.iter().any(|one| one.bytes.as_ref() != Some(&bytes)) {
+        let existing = self.first_copies(file).await?;
+        if existing.is_empty()
+            || existing
+                .iter()
+                .any(|copy| copy.bytes.as_ref() != Some(&bytes))
+        {
             return Ok(Segment::Other);
         }
+        // An earlier attempt may have ended before it wrote the spare.
         self.create_spare(file, bytes).await?;
         Ok(Segment::Same)
     }
 
-    /// Reads the segments with this number on a branch of the ledger: none, one, or several if
-    /// [each device writes its own](BackupStore::has_own_segments).
-    ///
+    /// Reads the segments with this number on a branch: none, one, or several if [`BackupStore::has_own_segments`]. The
+    /// caller has to verify their blocks.
     /// # Errors
-    /// The problem with the backup. The caller has to check the blocks.
+    /// A request to the backup fails.
     pub async fn segments(
         &self,
-        line: Option<&str>,
+        branch: Option<&str>,
         number: u64,
     ) -> Result<Vec<Bytes>, BackupStoreError> {
-        self.read_all(&segment(line, number)).await
+        self.read_all(&segment(branch, number)).await
     }
 
     /// Whether there is a segment with this number.
     ///
     /// # Errors
-    /// The problem with the backup.
+    /// A request to the backup fails.
     pub async fn has_segment(
         &self,
-        line: Option<&str>,
+        branch: Option<&str>,
         number: u64,
     ) -> Result<bool, BackupStoreError> {
-        self.is_mounted()?;
-        self.has_any(&segment(line, number)).await
+        self.ensure_mounted()?;
+        self.has_any(&segment(branch, number)).await
     }
 
-    /// Creates the entry about an epoch with this number. Returns false if there is another
-    /// one. This one may then be stored beside it.
-    ///
+    /// Creates the entry with this number in the list of epochs. Returns false if the number is taken. In a store
+    /// without conditional writes, the new entry may then have been stored beside the other entry.
     /// # Errors
-    /// The problem with the backup. It is then unknown whether the entry was stored: read it.
+    /// A request to the backup fails. The entry may have been stored anyway, so read it to find out.
     pub async fn create_epoch(&self, number: u64, bytes: Bytes) -> Result<bool, BackupStoreError> {
         self.create_file(LedgerFile::Epoch(number), bytes).await
     }
@@ -107,9 +112,9 @@ impl BackupStore {
     /// The entries about epochs with this number. As with segments, there can be several.
     ///
     /// # Errors
-    /// The problem with the backup.
+    /// A request to the backup fails.
     pub async fn epochs(&self, number: u64) -> Result<Vec<Bytes>, BackupStoreError> {
-        self.is_mounted()?;
+        self.ensure_mounted()?;
         self.read_all(&LedgerFile::Epoch(number).path()).await
     }
 }

@@ -1,5 +1,10 @@
-//! Each file of the ledger is stored twice: under its name, and under `spare/` and that name. Running devices read
-//! the first copy. The spare is for a restore, and for repairs.
+//! Stores each file of the ledger twice: under its name, and as a *spare* under `spare/<name>`.
+//!
+//! Each block builds on the one before. Without a spare, one bad sector in an old segment would lose the edits in it
+//! and break the chain. Running devices read the first copy, and the spare is for restores and repairs. So these
+//! methods return a damaged copy as a value and not as an error.
+//!
+//! This module also writes the backup's `README.txt` and rescue script ([`BackupStore::keep_text`]).
 
 use bytes::Bytes;
 use object_store::ObjectStoreExt;
@@ -12,17 +17,19 @@ use crate::store::BackupStore;
 /// One stored copy of a [`LedgerFile`].
 #[derive(Clone, Debug)]
 pub struct StoredCopy {
-    /// Its content. `None` if it cannot be read or decrypted.
+    /// The decrypted content. `None` if the copy cannot be read or decrypted.
     pub bytes: Option<Bytes>,
-    /// Whether reading it failed. It may be intact then.
+    /// Whether the disk has failed to read the copy. The stored bytes may then still be intact.
     pub is_unreadable: bool,
-    real: Path,
-    at: Path,
+    real_name: Path,
+    stored_name: Path,
 }
 
-/// Methods fail with the problem of the backup, and with [`BackupStoreError::WrongKey`]. Damage is no failure.
+/// These methods fail if a request to the backup fails, and with [`BackupStoreError::WrongKey`]. A damaged copy is no
+/// error.
 impl BackupStore {
-    /// Creates a file and its spare. Returns false if there is another one. This one may then be stored beside it.
+    /// Creates a file and its spare. Returns false, and writes no spare, if the name is taken. In a store without
+    /// conditional writes, the new file may then have been stored beside the other file.
     pub async fn create_file(
         &self,
         file: LedgerFile<'_>,
@@ -44,42 +51,48 @@ impl BackupStore {
         self.create(&file.spare(), bytes).await.map(drop)
     }
 
-    /// The first copies of a file: none, one, or several if [each device writes its own](BackupStore::has_own_segments).
+    /// The copies of a file other than its spare: none, one, or several if [`BackupStore::has_own_segments`].
     pub async fn first_copies(
         &self,
         file: LedgerFile<'_>,
     ) -> Result<Vec<StoredCopy>, BackupStoreError> {
-        self.is_mounted()?;
-        let real = file.path();
+        self.ensure_mounted()?;
+        let real_name = file.path();
         let mut copies = Vec::new();
-        for at in [self.at(&real)]
+        for stored_name in [self.stored_name(&real_name)]
             .into_iter()
-            .chain(self.own_names(&real).await?)
+            .chain(self.own_names(&real_name).await?)
         {
-            copies.extend(self.copy(real.clone(), at).await?);
+            copies.extend(self.read_copy(real_name.clone(), stored_name).await?);
         }
         Ok(copies)
     }
 
-    /// The spare of a file.
+    /// The spare of a file, or `None` if it has none.
     pub async fn spare_copy(
         &self,
         file: LedgerFile<'_>,
     ) -> Result<Option<StoredCopy>, BackupStoreError> {
-        let real = file.spare();
-        self.copy(real.clone(), self.at(&real)).await
+        let real_name = file.spare();
+        self.read_copy(real_name.clone(), self.stored_name(&real_name))
+            .await
     }
 
-    async fn copy(&self, real: Path, at: Path) -> Result<Option<StoredCopy>, BackupStoreError> {
-        let read = self.read_raw(&real, &at).await;
+    /// Reads one copy. `None` if it does not exist.
+    async fn read_copy(
+        &self,
+        real_name: Path,
+        stored_name: Path,
+    ) -> Result<Option<StoredCopy>, BackupStoreError> {
+        let read = self.read_raw(&real_name, &stored_name).await;
         let is_unreadable = matches!(read, Err(BackupStoreError::Failed { .. }));
-        let bytes = match read.and_then(|stored| self.unseal(&real, stored)) {
+        let bytes = match read.and_then(|stored| self.decrypt(&real_name, stored)) {
             Ok(bytes) => Some(bytes),
             Err(BackupStoreError::Missing { .. }) => return Ok(None),
             Err(BackupStoreError::Damaged { .. }) => None,
-            // This is how a bad sector shows.
+            // In a folder, a bad sector shows as this error. So does an unplugged disk, which is ruled out first.
             Err(BackupStoreError::Failed { .. }) if self.is_folder() => {
-                self.is_mounted()?;
+                self.ensure_mounted()?;
                 None
             }
             Err(error) => return Err(error),
@@ -87,48 +100,50 @@ impl BackupStore {
         Ok(Some(StoredCopy {
             bytes,
             is_unreadable,
-            real,
-            at,
+            real_name,
+            stored_name,
         }))
     }
 
-    /// Replaces a damaged copy.
+    /// Overwrites a damaged copy with `bytes`.
     pub async fn rewrite(&self, copy: &StoredCopy, bytes: Bytes) -> Result<(), BackupStoreError> {
-        self.is_mounted()?;
-        let sealed = self.seal(&copy.real, bytes)?;
-        let put = self.store.put(&copy.at, sealed.into()).await;
+        self.ensure_mounted()?;
+        let sealed = self.encrypt(&copy.real_name, bytes)?;
+        let put = self.store.put(&copy.stored_name, sealed.into()).await;
         put.map(drop)
-            .map_err(|error| self.error_writing(&copy.real, &error))
+            .map_err(|error| self.error_writing(&copy.real_name, &error))
     }
 
-    /// Keeps a text for people at the top of the backup, never encrypted. Returns whether it replaced a damaged or
-    /// older one. A file with this name that is clearly somebody else's stays.
+    /// Makes sure that the top of the backup has an unencrypted file with this name and text. Returns whether a damaged
+    /// or older version was replaced. A file that is clearly somebody else's, such as the user's own `README.txt`,
+    /// stays.
     pub async fn keep_text(
         &self,
         name: &str,
         text: &'static str,
     ) -> Result<bool, BackupStoreError> {
-        self.is_mounted()?;
+        self.ensure_mounted()?;
         let path = Path::from(name);
-        let there = match self.read_raw(&path, &path).await {
+        let existing = match self.read_raw(&path, &path).await {
             Err(BackupStoreError::Missing { .. }) => None,
             read => Some(read?),
         };
-        let is_ours = |there: &Bytes| {
+        // An older version has the same first two lines. A damaged file has the same length, or was cut short.
+        let is_ours = |existing: &Bytes| {
             let has_heading = text.lines().take(2).all(|line| {
-                let mut lines = there.split(|&byte| byte == b'\n');
-                lines.any(|one| one == line.as_bytes())
+                let mut lines = existing.split(|&byte| byte == b'\n');
+                lines.any(|found| found == line.as_bytes())
             });
-            has_heading || there.len() == text.len() || text.as_bytes().starts_with(there)
+            has_heading || existing.len() == text.len() || text.as_bytes().starts_with(existing)
         };
-        if there
+        if existing
             .as_ref()
-            .is_some_and(|there| there == text.as_bytes() || !is_ours(there))
+            .is_some_and(|existing| existing == text.as_bytes() || !is_ours(existing))
         {
             return Ok(false);
         }
         let put = self.store.put(&path, text.into()).await;
         put.map_err(|error| self.error_writing(&path, &error))?;
-        Ok(there.is_some())
+        Ok(existing.is_some())
     }
 }

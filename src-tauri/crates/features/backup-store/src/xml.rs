@@ -1,6 +1,7 @@
-//! Reads the few values in a cloud's listings that `object_store` leaves out. Their elements have no attributes.
+//! Extracts the few values from a cloud's XML listings that `object_store` leaves out: storage classes and unfinished
+//! uploads. This is a text search and no parser. It is enough because these elements have no attributes.
 
-/// The contents of all elements with this name.
+/// The raw contents of all elements with this name, in order.
 pub(crate) fn elements<'a>(xml: &'a str, name: &str) -> impl Iterator<Item = &'a str> + use<'a> {
     let opening = format!("<{name}>");
     let closing = format!("</{name}>");
@@ -13,8 +14,9 @@ pub(crate) fn elements<'a>(xml: &'a str, name: &str) -> impl Iterator<Item = &'a
     })
 }
 
-/// The text of the first element with this name.
+/// The unescaped text of the first element with this name.
 pub(crate) fn text(xml: &str, name: &str) -> Option<String> {
+    // `&amp;` must come last, or `&amp;lt;` would be unescaped twice.
     const ESCAPES: [(&str, &str); 7] = [
         ("&lt;", "<"),
         ("&gt;", ">"),

@@ -1,4 +1,4 @@
-//! Settings for S3: the `AWS_*` variables, and the profiles of the AWS CLI.
+//! Reads the settings for S3 from the `AWS_*` variables and from the profiles of the AWS CLI.
 //!
 //! A profile gives the key, the region and the endpoint, from `~/.aws/credentials` and `~/.aws/config`. The profile
 //! `default` is used if the variables have no key and `AWS_PROFILE` is not set.
@@ -12,35 +12,39 @@ use object_store::aws::{AmazonS3Builder, AmazonS3ConfigKey as Key};
 
 use super::{SetupError, Variables, check_tls, is_on};
 
-const HOW: &str = "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE. On a machine in AWS, \
+/// The advice in the error about missing credentials.
+const CREDENTIALS_HELP: &str = "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE. On a machine in AWS, \
     KINFOLIO_CLOUD_METADATA=1 lets Kinfolio ask the metadata address for them";
 
 /// The settings of one section of a file. Nested ones have names such as `s3.endpoint_url`.
 type Section = BTreeMap<String, String>;
 
-/// Adds the settings. As in the AWS CLI, variables override the profile.
+/// Adds the settings to `builder`, and checks that they include credentials. As in the AWS CLI, variables override the
+/// profile.
 pub(crate) fn settings(
     mut builder: AmazonS3Builder,
     variables: &Variables,
 ) -> Result<AmazonS3Builder, SetupError> {
-    for (key, value) in variables.known("AWS_") {
+    for (key, value) in variables.config_entries("AWS_") {
         builder = builder.with_config(key, value);
     }
-    let named = variables.get("AWS_PROFILE");
-    let is_given = has_credentials(&builder);
-    // Credentials in variables may be for another provider than the default profile.
-    if named.is_some() || !is_given {
-        let name = named.unwrap_or("default");
+    let chosen = variables.get("AWS_PROFILE");
+    let has_key_in_variables = has_credentials(&builder);
+    // A key in the variables may be for another provider than the default profile, so that profile's region and
+    // endpoint must not be mixed in.
+    if chosen.is_some() || !has_key_in_variables {
+        let name = chosen.unwrap_or("default");
         match profile(variables, name) {
             Ok(Some(profile)) => builder = with_profile(builder, name, &profile)?,
-            Ok(None) if named.is_some() && !is_given => {
+            Ok(None) if chosen.is_some() && !has_key_in_variables => {
                 return Err(SetupError::Wrong(format!(
                     "AWS_PROFILE names the profile “{name}”, which is neither in {} nor in {}",
                     file(variables, "credentials").unwrap_or_default().display(),
                     file(variables, "config").unwrap_or_default().display(),
                 )));
             }
-            Err(error) if named.is_some() && !is_given => return Err(error),
+            Err(error) if chosen.is_some() && !has_key_in_variables => return Err(error),
+            // A missing or unreadable profile is an error only if it was named and is the only source of a key.
             Ok(None) | Err(_) => {}
         }
     }
@@ -51,11 +55,11 @@ pub(crate) fn settings(
     if has_credentials(&builder) || variables.allow_metadata() {
         Ok(builder)
     } else {
-        Err(SetupError::NoCredentials(HOW))
+        Err(SetupError::NoCredentials(CREDENTIALS_HELP))
     }
 }
 
-/// Whether `object_store` would work without a metadata address.
+/// Whether `object_store` would work without asking a metadata address.
 fn has_credentials(builder: &AmazonS3Builder) -> bool {
     let has = |key| builder.get_config_value(&key).is_some();
     has(Key::AccessKeyId)
@@ -64,12 +68,14 @@ fn has_credentials(builder: &AmazonS3Builder) -> bool {
         || is_on(builder.get_config_value(&Key::SkipSignature).as_deref())
 }
 
-/// Fills in what the variables have left open.
+/// Takes from `profile` the settings that the variables have not set. Fails if the profile's way of signing in needs
+/// the AWS CLI.
 fn with_profile(
     mut builder: AmazonS3Builder,
     name: &str,
     profile: &Section,
 ) -> Result<AmazonS3Builder, SetupError> {
+    // The first entry for a key wins, so the endpoint for S3 comes before the general endpoint.
     let mut wanted = vec![
         (Key::Region, "region"),
         (Key::Endpoint, "s3.endpoint_url"),
@@ -104,7 +110,7 @@ fn with_profile(
     Ok(builder)
 }
 
-/// A profile from both files. `None` if neither has it.
+/// Merges the sections of a profile from the files `config` and `credentials`. `None` if neither has the profile.
 fn profile(variables: &Variables, name: &str) -> Result<Option<Section>, SetupError> {
     let config = read(variables, "config")?;
     let credentials = read(variables, "credentials")?;
@@ -118,6 +124,7 @@ fn profile(variables: &Variables, name: &str) -> Result<Option<Section>, SetupEr
         all
     });
     Ok(profile.map(|mut profile| {
+        // A profile can name a `[services …]` section, which holds its endpoints.
         let services = profile.get("services");
         let services = services.and_then(|name| section(&config, &format!("services {name}")));
         profile.extend(services.unwrap_or_default());
@@ -129,17 +136,18 @@ fn profile(variables: &Variables, name: &str) -> Result<Option<Section>, SetupEr
 fn file(variables: &Variables, name: &str) -> Option<PathBuf> {
     let home = variables.get("HOME").or(variables.get("USERPROFILE"));
     let home = home.map(PathBuf::from);
-    let named = variables.get(match name {
+    let chosen = variables.get(match name {
         "config" => "AWS_CONFIG_FILE",
         _ => "AWS_SHARED_CREDENTIALS_FILE",
     });
-    match named.map(|path| (path, path.strip_prefix("~/"))) {
+    match chosen.map(|path| (path, path.strip_prefix("~/"))) {
         Some((_, Some(in_home))) => Some(home?.join(in_home)),
         Some((path, None)) => Some(path.into()),
         None => Some(home?.join(".aws").join(name)),
     }
 }
 
+/// The text of the file `config` or `credentials`. A missing file counts as empty.
 fn read(variables: &Variables, name: &str) -> Result<String, SetupError> {
     let Some(path) = file(variables, name) else {
         return Ok(String::new());
@@ -156,7 +164,7 @@ fn read(variables: &Variables, name: &str) -> Result<String, SetupError> {
 fn section(text: &str, heading: &str) -> Option<Section> {
     let mut found: Option<Section> = None;
     let mut is_inside = false;
-    // A setting without a value, and its indentation. Deeper lines belong to it.
+    // The last setting without a value, such as `s3 =`, and its indentation. Deeper lines are nested in it.
     let mut parent: Option<(String, usize)> = None;
     for line in text.trim_start_matches('\u{feff}').lines() {
         let indentation = line.len() - line.trim_start().len();
@@ -174,7 +182,7 @@ fn section(text: &str, heading: &str) -> Option<Section> {
         {
             let name = name.trim().to_ascii_lowercase();
             let value = value.trim();
-            parent = parent.filter(|(_, of_parent)| indentation > *of_parent);
+            parent = parent.filter(|(_, parent_indentation)| indentation > *parent_indentation);
             let name = match &parent {
                 Some((parent, _)) => format!("{parent}.{name}"),
                 None => name,

@@ -1,5 +1,5 @@
-//! Settings for Azure Blob Storage: the `AZURE_*` variables, by the names of `object_store` and by
-//! those of the Azure CLI.
+//! Reads the settings for Azure Blob Storage from the `AZURE_*` variables. `object_store` and the Azure CLI have
+//! different names for them, and both sets work.
 
 use object_store::ClientConfigKey;
 use object_store::azure::{AzureConfigKey as Key, MicrosoftAzureBuilder};
@@ -7,14 +7,15 @@ use url::Url;
 
 use super::{SetupError, Variables, check_tls, is_on};
 
-const HOW: &str = "set AZURE_STORAGE_ACCOUNT with AZURE_STORAGE_KEY or AZURE_STORAGE_SAS_TOKEN, or \
+/// The advice in the error about missing credentials.
+const CREDENTIALS_HELP: &str = "set AZURE_STORAGE_ACCOUNT with AZURE_STORAGE_KEY or AZURE_STORAGE_SAS_TOKEN, or \
     AZURE_STORAGE_CONNECTION_STRING. On a machine in Azure, KINFOLIO_CLOUD_METADATA=1 lets Kinfolio ask the \
     metadata address for them";
 
 const ALLOW_HTTP: Key = Key::Client(ClientConfigKey::AllowHttp);
 
-/// Adds the settings. If the names of `object_store` give an account and its credentials, those of
-/// the Azure CLI are ignored: they may be set for another account.
+/// Adds the settings to `builder`, and checks that they include an account and credentials. If the variables of
+/// `object_store` give both, those of the Azure CLI are ignored, because they may be set for another account.
 pub(crate) fn settings(
     mut builder: MicrosoftAzureBuilder,
     variables: &Variables,
@@ -22,16 +23,21 @@ pub(crate) fn settings(
     if let Some(endpoint) = variables.get("IDENTITY_ENDPOINT") {
         builder = builder.with_config(Key::MsiEndpoint, endpoint);
     }
-    for (key, value) in variables.known("AZURE_") {
+    for (key, value) in variables.config_entries("AZURE_") {
         builder = builder.with_config(key, value);
     }
     let has_account = builder.get_config_value(&Key::AccountName).is_some();
-    let is_given = has_credentials(&builder);
-    if !(has_account && is_given) {
-        for (key, value) in of_cli(variables)? {
+    let has_own_credentials = has_credentials(&builder);
+    if !(has_account && has_own_credentials) {
+        for (key, value) in cli_settings(variables)? {
+            // The CLI's variables only fill gaps, and never add a second kind of credential.
             let is_credential = matches!(key, Key::AccessKey | Key::SasKey | Key::UseAzureCli);
-            let is_set = builder.get_config_value(&key);
-            if !(is_given && is_credential) && is_set.is_none_or(|set| set == "false") {
+            let is_second_credential = has_own_credentials && is_credential;
+            // A switch that was never set reads as "false".
+            let is_unset = builder
+                .get_config_value(&key)
+                .is_none_or(|set| set == "false");
+            if !is_second_credential && is_unset {
                 builder = builder.with_config(key, value);
             }
         }
@@ -43,7 +49,7 @@ pub(crate) fn settings(
         "AZURE",
     )?;
     if !has_credentials(&builder) && !variables.allow_metadata() {
-        return Err(SetupError::NoCredentials(HOW));
+        return Err(SetupError::NoCredentials(CREDENTIALS_HELP));
     }
     if get(Key::AccountName).is_none() && !is_on(get(Key::UseEmulator).as_deref()) {
         let reason = "AZURE_STORAGE_ACCOUNT is not set".to_owned();
@@ -52,7 +58,8 @@ pub(crate) fn settings(
     Ok(builder)
 }
 
-/// Whether `object_store` would work without a metadata address, or was told by name to use it.
+/// Whether `object_store` would work without asking a metadata address, or the user has chosen a credential type such
+/// as `managed_identity` explicitly.
 fn has_credentials(builder: &MicrosoftAzureBuilder) -> bool {
     let get = |key| builder.get_config_value(&key);
     let has = |key| get(key).is_some();
@@ -73,33 +80,33 @@ fn has_credentials(builder: &MicrosoftAzureBuilder) -> bool {
         || get(Key::CredentialType).is_some_and(|kind| kind != "auto")
 }
 
-/// The settings in the Azure CLI's variables. As there, a connection string overrides the others.
-fn of_cli(variables: &Variables) -> Result<Vec<(Key, String)>, SetupError> {
+/// The settings in the Azure CLI's variables. As in the CLI, a connection string overrides the other variables.
+fn cli_settings(variables: &Variables) -> Result<Vec<(Key, String)>, SetupError> {
     if let Some(text) = variables.get("AZURE_STORAGE_CONNECTION_STRING") {
-        return of_connection_string(text).ok_or_else(|| {
+        return parse_connection_string(text).ok_or_else(|| {
             SetupError::Wrong("AZURE_STORAGE_CONNECTION_STRING names no account".to_owned())
         });
     }
-    let signs_in = variables.get("AZURE_STORAGE_AUTH_MODE") == Some("login");
-    let key = variables.get("AZURE_STORAGE_KEY").filter(|_| !signs_in);
+    let uses_login = variables.get("AZURE_STORAGE_AUTH_MODE") == Some("login");
+    let key = variables.get("AZURE_STORAGE_KEY").filter(|_| !uses_login);
     let endpoint = variables.get("AZURE_STORAGE_SERVICE_ENDPOINT");
-    Ok(given([
+    Ok(with_values([
         (Key::AccountName, variables.get("AZURE_STORAGE_ACCOUNT")),
         (Key::AccessKey, key),
         (Key::Endpoint, endpoint),
-        (Key::UseAzureCli, signs_in.then_some("true")),
+        (Key::UseAzureCli, uses_login.then_some("true")),
     ]))
 }
 
 /// The settings in `AccountName=…;AccountKey=…`. `None` if it names no account.
-fn of_connection_string(text: &str) -> Option<Vec<(Key, String)>> {
+fn parse_connection_string(text: &str) -> Option<Vec<(Key, String)>> {
     let get = |wanted: &str| {
         let mut pairs = text.split(';').filter_map(|pair| pair.split_once('='));
         let found = pairs.find(|(name, _)| name.trim().eq_ignore_ascii_case(wanted));
         found.map(|(_, value)| value.trim())
     };
     if is_on(get("UseDevelopmentStorage")) {
-        return Some(given([(Key::UseEmulator, Some("true"))]));
+        return Some(with_values([(Key::UseEmulator, Some("true"))]));
     }
     let protocol = get("DefaultEndpointsProtocol").unwrap_or("https");
     let suffix = get("EndpointSuffix").unwrap_or("core.windows.net");
@@ -108,8 +115,9 @@ fn of_connection_string(text: &str) -> Option<Vec<(Key, String)>> {
         None => format!("{protocol}://{}.blob.{suffix}", get("AccountName")?),
     };
     let url = Url::parse(&endpoint).ok()?;
+    // A string with a SAS token may have only an endpoint, whose host begins with the account's name.
     let account = get("AccountName").or_else(|| url.host_str()?.split('.').next())?;
-    Some(given([
+    Some(with_values([
         (Key::AccountName, Some(account)),
         (Key::AccessKey, get("AccountKey")),
         (Key::SasKey, get("SharedAccessSignature")),
@@ -118,8 +126,9 @@ fn of_connection_string(text: &str) -> Option<Vec<(Key, String)>> {
     ]))
 }
 
-fn given<const N: usize>(settings: [(Key, Option<&str>); N]) -> Vec<(Key, String)> {
+/// Keeps the settings that have a value.
+fn with_values<const N: usize>(settings: [(Key, Option<&str>); N]) -> Vec<(Key, String)> {
     let settings = settings.into_iter();
-    let given = settings.filter_map(|(key, value)| Some((key, value?.to_owned())));
-    given.collect()
+    let present = settings.filter_map(|(key, value)| Some((key, value?.to_owned())));
+    present.collect()
 }

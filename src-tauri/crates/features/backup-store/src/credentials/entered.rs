@@ -1,4 +1,5 @@
-//! Credentials that a person has entered. They take the place of those in the environment.
+//! Validates the cloud credentials that a person has typed into the app, and converts them to the `AWS_*` or `AZURE_*`
+//! variables that open a backup. They replace the credentials in the environment completely.
 
 use serde::{Deserialize, Serialize};
 use url::Url;
@@ -14,7 +15,7 @@ const TUNING: [&str; 4] = [
     "_TIMEOUT",
 ];
 
-/// What opens a cloud. It has no `Debug`, so that it cannot be logged.
+/// The sign-in details for a cloud. The type has no `Debug`, so that it cannot be logged.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Credentials {
     /// The access key id of S3, or the storage account of Azure.
@@ -28,8 +29,9 @@ pub struct Credentials {
 }
 
 impl Credentials {
-    /// The variables for [`crate::BackupStore::open`]. Of `environment` only tuning is kept, so that no token of another
-    /// account goes to this server, and this key to no other.
+    /// The variables for [`crate::BackupStore::open`]. Only timeouts, proxies and similar tuning are taken from
+    /// `environment`. Otherwise a session token of another account could go to this server, or this key to a server
+    /// that the environment names.
     ///
     /// # Errors
     /// [`BackupStoreError::BadCredentials`].
@@ -40,7 +42,7 @@ impl Credentials {
     ) -> Result<Vec<(String, String)>, BackupStoreError> {
         let [account, secret, region] =
             [&self.account, &self.secret, &self.region].map(|text| text.trim());
-        // These become parts of host names and headers, and `object_store` panics if they do not fit there.
+        // The fields become parts of host names and headers, and `object_store` panics if they are not valid there.
         let is_name = |text: &str| {
             text.len() < 64
                 && text
@@ -49,18 +51,19 @@ impl Credentials {
         };
         let is_key =
             |text: &str| (1..=2048).contains(&text.len()) && !text.contains(char::is_control);
-        let bad = |field| BackupStoreError::BadCredentials { field };
+        let invalid = |field| BackupStoreError::BadCredentials { field };
         if !is_key(account) || !account.is_ascii() || address.is_azure() && !is_name(account) {
-            return Err(bad("account or key id"));
+            return Err(invalid("account or key id"));
         }
         if !is_key(secret) {
-            return Err(bad("secret key"));
+            return Err(invalid("secret key"));
         }
         if !is_name(region) {
-            return Err(bad("region"));
+            return Err(invalid("region"));
         }
-        let endpoint = endpoint(self.endpoint.trim()).ok_or(bad("server address"))?;
+        let endpoint = endpoint(self.endpoint.trim()).ok_or(invalid("server address"))?;
         let allows_http = endpoint.starts_with("http://").to_string();
+        // Azure has one field for both kinds of secret. A SAS token is a query string with a signature.
         let azure_secret = if secret.contains("sig=") && secret.contains('&') {
             "AZURE_STORAGE_SAS_TOKEN"
         } else {
@@ -90,7 +93,8 @@ impl Credentials {
     }
 }
 
-/// A server's URL, with TLS unless `http://` was typed. `None` if it is none, or has a password or a query.
+/// Normalises a server's address to a URL, with TLS unless `http://` was typed. An empty text stays empty. `None` if
+/// the text is no HTTP URL, or has a password or a query.
 fn endpoint(text: &str) -> Option<String> {
     let url = match text {
         "" => return Some(String::new()),
@@ -98,10 +102,10 @@ fn endpoint(text: &str) -> Option<String> {
         _ => Url::parse(&format!("https://{text}")).ok()?,
     };
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-._:/[]".contains(&byte);
-    let fits = matches!(url.scheme(), "http" | "https")
+    let is_valid = matches!(url.scheme(), "http" | "https")
         && text.len() <= 255
         && url.as_str().bytes().all(is_plain);
-    fits.then(|| url.as_str().trim_end_matches('/').to_owned())
+    is_valid.then(|| url.as_str().trim_end_matches('/').to_owned())
 }
 
 #[cfg(test)]

@@ -1,38 +1,47 @@
-//! What the codes and texts in a cloud's error answers mean.
+//! Maps the error codes in the responses of S3, Azure and compatible stores to the variants of `BackupStoreError`.
+//! `object_store` offers a response only as part of its error's text, so these functions search that text.
 
 use super::BackupStoreError;
 
 impl BackupStoreError {
-    /// Some codes stand for several faults. Then the store's text `said` tells them apart.
-    pub(super) fn by_code(backup: &str, object: &str, code: &str, said: &str) -> Option<Self> {
+    /// The error that `code` stands for, or `None` for an unknown code. Some codes stand for several faults, which the
+    /// rest of the `response` tells apart.
+    pub(super) fn from_error_code(
+        backup: &str,
+        object: &str,
+        code: &str,
+        response: &str,
+    ) -> Option<Self> {
         let backup = backup.to_owned();
         let detail = code.to_owned();
-        let lower = said.to_ascii_lowercase();
-        let says = |words: &str| lower.contains(words);
+        let lower = response.to_ascii_lowercase();
+        let mentions = |words: &str| lower.contains(words);
         Some(match code {
-            _ if code == "CapExceeded" || is_cap(said) => Self::Capped { backup },
+            _ if code == "CapExceeded" || is_cap(response) => Self::Capped { backup },
             "PermanentRedirect" | "IllegalLocationConstraintException" | "InvalidRegion" => {
-                let region = region(said);
+                let region = region(response);
                 Self::WrongRegion { backup, region }
             }
-            "AuthorizationHeaderMalformed" if says("region") => {
-                let region = region(said);
+            "AuthorizationHeaderMalformed" if mentions("region") => {
+                let region = region(response);
                 Self::WrongRegion { backup, region }
             }
             "RequestTimeTooSkewed" => Self::ClockSkew { backup },
-            "AuthenticationFailed" if says("request date header") => Self::ClockSkew { backup },
+            "AuthenticationFailed" if mentions("request date header") => Self::ClockSkew { backup },
             "InvalidObjectState" | "BlobArchived" | "BlobBeingRehydrated" => {
                 let object = object.to_owned();
                 Self::Archived { backup, object }
             }
-            "InvalidRequest" if says("object lock") && says("content-md5") => {
+            "InvalidRequest" if mentions("object lock") && mentions("content-md5") => {
                 Self::LockNeedsChecksum { backup }
             }
             "ObjectLocked"
             | "BlobImmutableDueToPolicy"
             | "BlobImmutableDueToLegalHold"
             | "LeaseIdMissing" => Self::Locked { backup },
-            "AccessDenied" | "InvalidRequest" if says("object lock") || says("worm protected") => {
+            "AccessDenied" | "InvalidRequest"
+                if mentions("object lock") || mentions("worm protected") =>
+            {
                 Self::Locked { backup }
             }
             "NoSuchBucket"
@@ -67,40 +76,41 @@ impl BackupStoreError {
 }
 
 /// Whether an answer says that the account has reached a cap. Backblaze B2 gives it the code of a missing permission.
-pub(crate) fn is_cap(said: &str) -> bool {
-    said.to_ascii_lowercase().contains("cap exceeded")
+pub(crate) fn is_cap(response: &str) -> bool {
+    response.to_ascii_lowercase().contains("cap exceeded")
 }
 
-/// Whether a store has refused a request because it does not know its condition.
+/// Whether the store has refused a request because it lacks the feature, such as conditional writes.
 pub(crate) fn is_not_implemented(error: &object_store::Error) -> bool {
-    let said = error.to_string();
+    let response = error.to_string();
     matches!(error, object_store::Error::NotImplemented { .. })
-        || code(&said) == Some("NotImplemented")
-        || status(&said).is_some_and(|status| status.starts_with("HTTP 501"))
+        || code(&response) == Some("NotImplemented")
+        || status(&response).is_some_and(|status| status.starts_with("HTTP 501"))
 }
 
-/// The first `<Code>X</Code>` in an answer. Both clouds use this format. `object_store` reports a
-/// failed deletion on S3 with `(code: X)`.
-pub(super) fn code(said: &str) -> Option<&str> {
-    word_between(said, "<Code>", "</Code>").or_else(|| word_between(said, "(code: ", ")"))
+/// The first `<Code>X</Code>` in an answer. Both clouds use this format. `object_store` reports a failed deletion on S3
+/// with `(code: X)`.
+pub(super) fn code(response: &str) -> Option<&str> {
+    word_between(response, "<Code>", "</Code>").or_else(|| word_between(response, "(code: ", ")"))
 }
 
 /// The bucket's region, if an answer names it.
-fn region(said: &str) -> Option<String> {
-    word_between(said, "<Region>", "</Region>").map(str::to_owned)
+fn region(response: &str) -> Option<String> {
+    word_between(response, "<Region>", "</Region>").map(str::to_owned)
 }
 
-/// The text between two marks, if it is one word.
-fn word_between<'a>(said: &'a str, before: &str, after: &str) -> Option<&'a str> {
-    let (_, rest) = said.split_once(before)?;
+/// The text between `before` and `after`, if it is one word. This text is shown to people, so anything else is dropped:
+/// it could contain a secret.
+fn word_between<'a>(response: &'a str, before: &str, after: &str) -> Option<&'a str> {
+    let (_, rest) = response.split_once(before)?;
     let (word, _) = rest.split_once(after)?;
     let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-';
     (!word.is_empty() && word.bytes().all(is_plain)).then_some(word)
 }
 
 /// The HTTP status in an error's text.
-pub(super) fn status(said: &str) -> Option<String> {
-    let (_, rest) = said.split_once("status code: ")?;
+pub(super) fn status(response: &str) -> Option<String> {
+    let (_, rest) = response.split_once("status code: ")?;
     let (status, _) = rest.split_once(':')?;
     Some(format!("HTTP {status}"))
 }

@@ -5,9 +5,9 @@ use super::*;
 #[test]
 fn store_errors_report_the_code_but_not_the_response_body() {
     let check = |error: object_store::Error, says: &str| {
-        let told = BackupStoreError::of("s3://b", "originals/x", &error).to_string();
-        assert!(told.contains(says) && told.contains("s3://b"), "{told}");
-        assert!(!told.contains("hunter2"), "{told}");
+        let text = BackupStoreError::from_store_error("s3://b", "originals/x", &error).to_string();
+        assert!(text.contains(says) && text.contains("s3://b"), "{text}");
+        assert!(!text.contains("hunter2"), "{text}");
     };
     let denied = |body: &str| object_store::Error::PermissionDenied {
         path: "x".to_owned(),

@@ -88,7 +88,7 @@ async fn a_store_that_overwrites_existing_objects_is_detected() {
             store: InMemory::new(),
             forgets,
         };
-        let backup = BackupStore::on(Arc::new(store), "memory");
+        let backup = BackupStore::from_store(Arc::new(store), "memory");
         assert_eq!(backup.is_conditional().await.unwrap(), !overwrites);
         assert_eq!(backup.list().count().await, 0);
     };
@@ -103,7 +103,7 @@ async fn a_store_without_compare_and_swap_cannot_vote() {
             store: InMemory::new(),
             forgets,
         };
-        let backup = BackupStore::on(Arc::new(store), "memory");
+        let backup = BackupStore::from_store(Arc::new(store), "memory");
         let probed = backup.probe_swap().await;
         let told = matches!(probed, Err(BackupStoreError::CannotVote { .. }));
         assert_eq!(told, cannot, "{probed:?}");

@@ -21,7 +21,7 @@ const SLOW_LINE: u32 = 125_000;
 
 const LONG_AGO: &str = "date: Mon, 01 Jan 2001 00:00:00 GMT\r\n";
 
-/// Opens a bucket with variables from `NAME=value NAME=value`. `{}` stands for `server`.
+/// Opens a backup with variables from `NAME=value NAME=value`. `{}` stands for `server`.
 fn open(url: &str, variables: &str, server: &str) -> Result<BackupStore, BackupStoreError> {
     let variables = variables.replace("{}", &format!("http://{server}"));
     let pairs = variables.split(' ').filter_map(|pair| pair.split_once('='));

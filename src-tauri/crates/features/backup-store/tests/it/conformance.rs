@@ -7,7 +7,7 @@ use bytes::Bytes;
 use futures_util::{Stream, TryStreamExt, stream};
 use harness::emulator::{Cloud, Emulator};
 use kinfolio_backup_store::{
-    BackupStore, BackupStoreError, Content, Contents, OriginalId, Put, Segment, Verified,
+    BackupStore, BackupStoreError, Content, Contents, OriginalId, Put, Segment, VerifiedStream,
 };
 use sha2::{Digest, Sha256};
 
@@ -314,6 +314,6 @@ pub(crate) fn pieces(bytes: &[u8]) -> impl Stream<Item = io::Result<Bytes>> + Se
     stream::iter(pieces.into_iter().map(Ok))
 }
 
-pub(crate) async fn whole(bytes: Verified) -> Vec<u8> {
+pub(crate) async fn whole(bytes: VerifiedStream) -> Vec<u8> {
     bytes.try_collect::<Vec<_>>().await.unwrap().concat()
 }

@@ -1,5 +1,9 @@
-//! Large objects whose names determine their contents: every device writes the same bytes under the
-//! same name. They are checked during the upload, and again when they are read.
+//! Uploads and downloads content-addressed objects, whose names contain their SHA-256: originals and the contents of
+//! checkpoints. `original.rs` and `checkpoint.rs` call this module.
+//!
+//! The bytes are hashed in both directions, and the last piece passes only if the hash is right. So a photo that has
+//! rotted on a PC's disk is never stored under the name of the intact photo, and a reader never gets to the end of a
+//! damaged copy.
 
 use std::io;
 
@@ -10,24 +14,23 @@ use object_store::path::Path;
 use object_store::{ObjectStoreExt, WriteMultipart};
 use ring::digest::{Context, SHA256};
 
-use crate::encrypted_upload::Sealing;
+use crate::encrypted_upload::EncryptedUpload;
 use crate::error::BackupStoreError;
 use crate::store::BackupStore;
 
 /// Size of a part of a large object. Objects up to this size are uploaded in one request.
 const PART_BYTES: usize = 8 << 20;
 
-/// Parts of one object uploaded in parallel. Together with the part being filled, this is all that
-/// is in memory.
+/// How many parts of one object are uploaded in parallel. Only these and the part that is being filled are in memory.
 const PARTS_AT_ONCE: usize = 2;
 
-/// Verified bytes, piece by piece.
-pub type Verified = BoxStream<'static, Result<Bytes, BackupStoreError>>;
+/// The bytes of an object, piece by piece. The stream ends with an error if the object turns out to be damaged.
+pub type VerifiedStream = BoxStream<'static, Result<Bytes, BackupStoreError>>;
 
 /// An object and its expected content.
 #[derive(Clone, Debug)]
 pub(crate) struct ContentObject {
-    /// The unencrypted name. No other content ever has this name.
+    /// The real name. No other content ever has this name.
     pub(crate) path: Path,
     /// The hash of its content.
     pub(crate) sha256: [u8; 32],
@@ -36,9 +39,9 @@ pub(crate) struct ContentObject {
 }
 
 impl BackupStore {
-    /// Writes an object, and replaces an existing one. Writes nothing if `bytes` do not match it. A
-    /// small object that exists and is correct is left unchanged.
-    pub(crate) async fn write_fixed<S>(
+    /// Uploads an object, and replaces a damaged copy. Stores nothing if `bytes` do not match the object's hash and
+    /// length. The caller must read the object back before it relies on the copy.
+    pub(crate) async fn write_content_object<S>(
         &self,
         object: &ContentObject,
         bytes: S,
@@ -47,14 +50,14 @@ impl BackupStore {
         S: Stream<Item = io::Result<Bytes>> + Send,
     {
         let ContentObject { path, size, .. } = object;
-        let bytes = self.checked(object, bytes);
+        let bytes = self.verify_upload(object, bytes);
         if *size > PART_BYTES as u64 {
-            return match &self.seal {
-                Some(seal) => {
-                    let (head, cipher) = seal.begin_fixed(path);
-                    let sealing = Sealing::new(self.clone(), path.clone(), *size, cipher);
-                    let head = futures_util::stream::once(async { Ok(head) });
-                    let sealed = head.chain(sealing.stream(bytes));
+            return match &self.encryption {
+                Some(keys) => {
+                    let (header, cipher) = keys.begin_deterministic(path);
+                    let upload = EncryptedUpload::new(self.clone(), path.clone(), *size, cipher);
+                    let header = futures_util::stream::once(async { Ok(header) });
+                    let sealed = header.chain(upload.stream(bytes));
                     self.put_in_parts(path, sealed).await
                 }
                 None => self.put_in_parts(path, bytes).await,
@@ -62,59 +65,66 @@ impl BackupStore {
         }
         let whole = bytes.try_collect::<Vec<_>>().await?.concat();
         let whole = Bytes::from(whole);
-        if !self.create(path, whole.clone()).await? && self.verify_fixed(object).await.is_err() {
+        // A small object is overwritten only if the existing copy fails the check.
+        if !self.create(path, whole.clone()).await?
+            && self.verify_content_object(object).await.is_err()
+        {
             self.replace(path, whole).await?;
         }
         Ok(())
     }
 
     /// Reads the whole object back, and checks its length and its hash.
-    pub(crate) async fn verify_fixed(
+    pub(crate) async fn verify_content_object(
         &self,
         object: &ContentObject,
     ) -> Result<(), BackupStoreError> {
-        let mut bytes = self.fixed(object.clone()).await?;
+        let mut bytes = self.read_content_object(object.clone()).await?;
         while bytes.try_next().await?.is_some() {}
         Ok(())
     }
 
-    /// Reads a whole object. Its hash is checked as it arrives, and the last piece is returned only
-    /// if the hash is right. So a reader that gets to the end has the correct object.
-    pub(crate) async fn fixed(&self, object: ContentObject) -> Result<Verified, BackupStoreError> {
+    /// Reads a whole object. Its hash is checked as it arrives, and the last piece is returned only if the hash is
+    /// right. So a reader that gets to the end has the correct object.
+    pub(crate) async fn read_content_object(
+        &self,
+        object: ContentObject,
+    ) -> Result<VerifiedStream, BackupStoreError> {
         let size = object.size;
-        let bytes = match &self.seal {
-            Some(seal) => self.opened(seal, &object, 0..size).await?,
-            None => self.stored(&object.path, size).await?,
+        let bytes = match &self.encryption {
+            Some(keys) => self.read_encrypted_range(keys, &object, 0..size).await?,
+            None => self.read_stored(&object.path, size).await?,
         };
-        let begun = Arriving {
+        let download = VerifyingDownload {
             backup: self.clone(),
-            left: size,
+            bytes_left: size,
             object,
             hasher: Context::new(&SHA256),
-            held: None,
+            held_back: None,
             is_checked: false,
             bytes,
         };
-        Ok(futures_util::stream::try_unfold(begun, Arriving::next).boxed())
+        Ok(futures_util::stream::try_unfold(download, VerifyingDownload::next).boxed())
     }
 
-    /// Reads an object as it is stored. Checks only that it has `size` bytes.
-    pub(crate) async fn stored(
+    /// Streams an object without decrypting it. Checks only that its stored length is `size`.
+    pub(crate) async fn read_stored(
         &self,
         path: &Path,
         size: u64,
-    ) -> Result<Verified, BackupStoreError> {
-        let found = self.store.get(&self.at(path)).await;
+    ) -> Result<VerifiedStream, BackupStoreError> {
+        let found = self.store.get(&self.stored_name(path)).await;
         let found = found.map_err(|error| self.error(path, &error))?;
         self.check_length(path, found.meta.size, size)?;
         let backup = self.clone();
-        let at = path.clone();
+        let real_name = path.clone();
         let bytes = found
             .into_stream()
-            .map_err(move |error| backup.error(&at, &error));
+            .map_err(move |error| backup.error(&real_name, &error));
         Ok(bytes.fuse().boxed())
     }
 
+    /// Reports the object as damaged if its length is not the expected one.
     pub(crate) fn check_length(
         &self,
         path: &Path,
@@ -128,8 +138,9 @@ impl BackupStore {
         Err(self.damaged(path, reason))
     }
 
-    /// Passes `bytes` on. If they do not match the object, it fails before the last piece.
-    fn checked<S>(
+    /// Passes on the bytes of an upload while it hashes them. If they do not match the object, the stream yields an
+    /// error instead of the last piece, so the upload is never completed.
+    fn verify_upload<S>(
         &self,
         object: &ContentObject,
         bytes: S,
@@ -146,22 +157,27 @@ impl BackupStore {
         };
         let changed = || io::Error::new(io::ErrorKind::InvalidData, "its content has changed");
         let mut hasher = Context::new(&SHA256);
-        let mut left = size;
+        let mut bytes_left = size;
+        // `None` marks the end of the source, so that a source which ends too early is noticed.
         let end = futures_util::stream::once(async { None });
         bytes.map(Some).chain(end).map(move |piece| {
             let is_end = piece.is_none();
             let piece = piece.unwrap_or(Ok(Bytes::new())).map_err(&source)?;
             hasher.update(&piece);
             let length = piece.len() as u64;
-            left = left.checked_sub(length).ok_or_else(|| source(changed()))?;
-            let is_whole = left == 0 && hasher.clone().finish().as_ref() == sha256;
-            if (is_end || left == 0) && !is_whole {
+            bytes_left = bytes_left
+                .checked_sub(length)
+                .ok_or_else(|| source(changed()))?;
+            let is_whole = bytes_left == 0 && hasher.clone().finish().as_ref() == sha256;
+            if (is_end || bytes_left == 0) && !is_whole {
                 return Err(source(changed()));
             }
             Ok(piece)
         })
     }
 
+    /// Stores `bytes` with a multipart upload. The object appears only when all parts have arrived. After an error or a
+    /// cancellation, the upload is aborted.
     async fn put_in_parts<S>(&self, path: &Path, bytes: S) -> Result<(), BackupStoreError>
     where
         S: Stream<Item = Result<Bytes, BackupStoreError>> + Send,
@@ -169,10 +185,10 @@ impl BackupStore {
         let failed = |error| self.error_writing(path, &error);
         let upload = self
             .store
-            .put_multipart(&self.at(path))
+            .put_multipart(&self.stored_name(path))
             .await
             .map_err(failed)?;
-        let mut unfinished = Unfinished(None);
+        let mut unfinished = AbortOnDrop(None);
         let upload = unfinished
             .0
             .insert(WriteMultipart::new_with_chunk_size(upload, PART_BYTES));
@@ -185,16 +201,17 @@ impl BackupStore {
                     .map_err(failed)?;
                 upload.put(piece);
             }
-            self.is_mounted()
+            // The disk may have been swapped during a long upload.
+            self.ensure_mounted()
         };
         match (sending.await, unfinished.0.take()) {
             (Ok(()), Some(upload)) => {
                 upload.finish().await.map_err(failed)?;
-                // An earlier attempt may have been cut off. If this fails, a later examination aborts that one.
-                let _ = self.abort_uploads_of(&self.at(path)).await;
+                // An earlier attempt may have left parts behind. If aborting it fails, `examine` aborts it later.
+                let _ = self.abort_uploads_of(&self.stored_name(path)).await;
                 Ok(())
             }
-            // The first error is the one to report.
+            // The error of the upload matters more than an error of the abort.
             (sent, Some(upload)) => {
                 let _ = upload.abort().await;
                 sent
@@ -204,10 +221,10 @@ impl BackupStore {
     }
 }
 
-/// Aborts an upload that is cancelled, as by a pause, because a cloud charges for its parts.
-struct Unfinished(Option<WriteMultipart>);
+/// Aborts an upload whose future is dropped, as when the user pauses the backup, because a cloud charges for the parts.
+struct AbortOnDrop(Option<WriteMultipart>);
 
-impl Drop for Unfinished {
+impl Drop for AbortOnDrop {
     fn drop(&mut self) {
         if let (Some(upload), Ok(runtime)) = (self.0.take(), tokio::runtime::Handle::try_current())
         {
@@ -216,44 +233,46 @@ impl Drop for Unfinished {
     }
 }
 
-/// An object that is being downloaded.
-struct Arriving {
+/// A download that verifies the object's length and hash.
+struct VerifyingDownload {
     backup: BackupStore,
     object: ContentObject,
-    left: u64,
+    /// The number of bytes that are still expected.
+    bytes_left: u64,
     hasher: Context,
-    /// The last received piece. Returned when another one follows or the hash is right.
-    held: Option<Bytes>,
-    /// Whether the whole object was correct.
+    /// The last received piece. It is held back until another piece follows or the hash has proved right.
+    held_back: Option<Bytes>,
+    /// Whether the source has ended and the hash was right.
     is_checked: bool,
-    bytes: Verified,
+    bytes: VerifiedStream,
 }
 
-impl Arriving {
+impl VerifyingDownload {
+    /// The next piece and the new state, in the form that `try_unfold` needs.
     async fn next(mut self) -> Result<Option<(Bytes, Self)>, BackupStoreError> {
         loop {
             match self.bytes.try_next().await? {
                 Some(piece) => {
                     self.hasher.update(&piece);
                     let length = piece.len() as u64;
-                    let Some(left) = self.left.checked_sub(length) else {
+                    let Some(bytes_left) = self.bytes_left.checked_sub(length) else {
                         return Err(self.damaged("it is too long"));
                     };
-                    self.left = left;
-                    if let Some(before) = self.held.replace(piece) {
-                        return Ok(Some((before, self)));
+                    self.bytes_left = bytes_left;
+                    if let Some(previous) = self.held_back.replace(piece) {
+                        return Ok(Some((previous, self)));
                     }
                 }
                 None if self.is_checked => return Ok(None),
                 None => {
-                    if self.left > 0 {
+                    if self.bytes_left > 0 {
                         return Err(self.damaged("it is cut short"));
                     }
                     if self.hasher.clone().finish().as_ref() != self.object.sha256 {
                         return Err(self.damaged("its hash is wrong"));
                     }
                     self.is_checked = true;
-                    return Ok(self.held.take().map(|last| (last, self)));
+                    return Ok(self.held_back.take().map(|last| (last, self)));
                 }
             }
         }
