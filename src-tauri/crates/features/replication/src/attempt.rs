@@ -1,4 +1,8 @@
-//! One attempt to download the original or the previews of a photo in the background.
+//! The steps that the background workers in `downloads.rs` and `placement.rs` share: one attempt to download a photo's
+//! original or previews, and running several attempts at once.
+//!
+//! A failed download is an ordinary outcome here, because the PC that has the photo may simply be off. The worker goes
+//! on with the next photo and tries again later. A full disk is an error, because all other downloads would fail too.
 
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -17,14 +21,16 @@ use kinfolio_stores::PreviewSize;
 use crate::original::fetch;
 use crate::{Replication, preview};
 
-/// Files downloaded at the same time. On a slow network, each of them must get a piece every few seconds.
+/// How many files are downloaded at the same time on a slow network, where each must get a piece every few seconds.
 const AT_ONCE: usize = 4;
 
-/// On a fast network, small files mostly wait for round trips and disk syncs.
+/// How many files are downloaded at the same time on a fast network, where small files mostly wait for round trips and
+/// disk syncs.
 const FAST_AT_ONCE: usize = 16;
 
-/// Runs as many downloads at the same time as suit the network.
-pub(crate) fn several_at_once<F: Future>(
+/// Runs the `waiting` downloads and yields their results as they finish. The limit changes between [`AT_ONCE`] and
+/// [`FAST_AT_ONCE`] with the measured speed.
+pub(crate) fn run_concurrently<F: Future>(
     node: &Node,
     mut waiting: impl Iterator<Item = F>,
 ) -> impl Stream<Item = F::Output> + Unpin {
@@ -37,28 +43,29 @@ pub(crate) fn several_at_once<F: Future>(
     })
 }
 
-/// The result of the download of one photo.
-pub(crate) enum Came {
-    Here,
-    /// Not downloaded, with the reason if it is known.
-    Not(Option<Arc<str>>),
+/// The outcome of one attempt.
+pub(crate) enum Outcome {
+    /// The file is on this device now, or there is no such preview.
+    Present,
+    /// The file was not downloaded, with the reason if there is one to show.
+    Absent(Option<Arc<str>>),
 }
 
 /// The originals that are not downloaded before a person has said where the folders of a lost PC are.
 pub(crate) async fn held_back(replication: &Replication) -> Result<HashSet<FileHash>> {
-    let here = replication.clone();
-    let look = move || former_folders::held_back(&here);
-    replication.tasks().blocking(look).await
+    let handle = replication.clone();
+    let read_held_back = move || former_folders::held_back(&handle);
+    replication.tasks().blocking(read_held_back).await
 }
 
-/// Downloads a photo's previews.
+/// Gets both previews of a photo, and asks the device `added_by` first.
 pub(crate) async fn previews(
     replication: &Replication,
     id: FileHash,
     added_by: DeviceId,
-) -> Result<Came> {
+) -> Result<Outcome> {
     if is_paused(replication.node()) {
-        return Ok(Came::Not(None));
+        return Ok(Outcome::Absent(None));
     }
     for size in [PreviewSize::Small, PreviewSize::Large] {
         match preview::download(replication, id, size, added_by).await {
@@ -66,36 +73,37 @@ pub(crate) async fn previews(
             Err(error) if error.code() == Code::DiskFull => return Err(error),
             Err(error) => {
                 tracing::debug!(%id, %error, "a preview was not downloaded");
-                return Ok(Came::Not(None));
+                return Ok(Outcome::Absent(None));
             }
         }
     }
-    Ok(Came::Here)
+    Ok(Outcome::Present)
 }
 
-/// Downloads a photo's original, and generates its previews if no device can send them.
-pub(crate) async fn original(replication: &Replication, id: FileHash) -> Result<Came> {
+/// Downloads a photo's original. If no other device is in reach to send the previews, they are made too.
+pub(crate) async fn original(replication: &Replication, id: FileHash) -> Result<Outcome> {
     if is_paused(replication.node()) {
-        return Ok(Came::Not(None));
+        return Ok(Outcome::Absent(None));
     }
     let Some(photo) = replication.find_photo(id).await? else {
-        return Ok(Came::Not(None));
+        return Ok(Outcome::Absent(None));
     };
     match fetch(replication, &photo, Priority::Background).await {
-        // It has just been left in place, which the ledger is about to record.
-        Ok(()) if !replication.stores().originals.holds(&id) => Ok(Came::Not(None)),
+        // `fetch` has found the file in a folder in place. That is no copy, and the ledger is about to record where it
+        // is.
+        Ok(()) if !replication.stores().originals.holds(&id) => Ok(Outcome::Absent(None)),
         Ok(()) => {
             if !photo.metadata.thumbhash.is_empty() && within_reach(replication, None).is_empty() {
                 previews(replication, id, photo.added_by).await?;
             }
-            Ok(Came::Here)
+            Ok(Outcome::Present)
         }
         Err(error) if error.code() == Code::DiskFull => Err(error),
         Err(error) => {
             if !matches!(error, LibraryError::OriginalMissing { .. }) {
                 tracing::warn!(%id, %error, "an original was not downloaded");
             }
-            Ok(Came::Not(Some(error.to_string().into())))
+            Ok(Outcome::Absent(Some(error.to_string().into())))
         }
     }
 }
@@ -105,15 +113,18 @@ pub(crate) fn is_paused(node: &Node) -> bool {
     node.traffic().state().paused
 }
 
-/// Publishes how many bytes of these originals are missing. Their downloads count that down.
-pub(crate) async fn note_missing(replication: &Replication, ids: Vec<FileHash>) -> Result<()> {
+/// Publishes how many bytes of these originals are still to be downloaded. `Incoming` counts that number down.
+pub(crate) async fn publish_missing_bytes(
+    replication: &Replication,
+    ids: Vec<FileHash>,
+) -> Result<()> {
     let originals = replication.stores().originals.clone();
-    let places = CopyHolders::of(replication);
+    let holders = CopyHolders::of(replication);
     let sum = replication.read(move |view| {
         let mut bytes = 0_u64;
         for id in &ids {
-            // Nobody waits for an original that is lost.
-            if places.copies(view, id)?.safety == Safety::Lost {
+            // A lost original will not arrive, so it would keep the number from reaching zero.
+            if holders.copies(view, id)?.safety == Safety::Lost {
                 continue;
             }
             let size = view.photo(id)?.map_or(0, |photo| photo.size);

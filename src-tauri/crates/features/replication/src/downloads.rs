@@ -1,8 +1,14 @@
-//! Downloads in the background what other devices added: first the previews, then the originals.
+//! The worker that downloads in the background what other devices have added. One instance runs for previews and one
+//! for originals. On a device that keeps only some originals, the second instance hands over to `placement.rs`.
 //!
-//! Follows the chain. Everything up to a certain block is here, and the blocks above it are
-//! checked. If the chain's history has changed, all blocks are checked again. Files that no
-//! reachable device holds are tried again when a device comes back. Pending photos come after the blocks.
+//! The worker scans the ledger's blocks in order, then the pending photos, and collects the files that are missing
+//! here. Files that no source can send are tried again later, for example when the other PC is switched on. The height
+//! up to which nothing is missing is saved (`downloads/mark.rs`), so a restart does not scan the whole ledger. If the
+//! chain's history changes, the scan starts from the beginning.
+//!
+//! Arrived originals are *reported* to the household with one edit for a range of blocks: "this device holds all
+//! originals of these blocks, except those named". Other devices count these copies, and may delete their own. So the
+//! report waits until no decided photo is missing, and it must name each original that was skipped on purpose.
 
 mod mark;
 mod pending;
@@ -28,28 +34,34 @@ use kinfolio_node::engine::VotingStatus;
 use kinfolio_stores::PreviewSize;
 use tokio::time::Instant;
 
-use crate::attempt::{Came, is_paused, note_missing, original, previews, several_at_once};
+use crate::attempt::{
+    Outcome, is_paused, original, previews, publish_missing_bytes, run_concurrently,
+};
 use crate::placement::KeptOriginals;
 use crate::recheck::is_whole;
 use crate::{Replication, records, scrub};
 use mark::{hash_at, read_mark, write_mark};
-use seen::Seen;
+use seen::BlockScan;
 
-/// Limit of missing photos. Above it, no further blocks are checked.
+/// While this many files are missing, no further blocks or pending photos are scanned.
 const MISSING_MAX: usize = 20_000;
 
-/// Quiet time after the last download before the other devices are notified: once for an import,
-/// not once for each photo.
+/// How long the worker must have been idle before it reports. So an import causes one report, and not one for each
+/// photo.
 const REPORT_AFTER: Duration = Duration::from_secs(3);
 
-/// This many reports in this time do not wait, so that a few photos count as safe as soon as they are.
-const PROMPT_REPORTS: (usize, Duration) = (4, Duration::from_secs(60));
+/// This many reports within [`PROMPT_REPORTS_PERIOD`] do not wait for [`REPORT_AFTER`], so that a few new photos count
+/// as safe at once.
+const PROMPT_REPORTS_MAX: usize = 4;
+const PROMPT_REPORTS_PERIOD: Duration = Duration::from_secs(60);
 
-/// While there is no source, a missing file can only arrive through an import. If more than this many are missing, they
-/// are then checked only after [`CUT_OFF_PAUSE`], and not after every edit: a check of all takes seconds.
+/// While there is no source, or copying is paused, a missing file can arrive only through an import. If more than this
+/// many are missing, they are then checked only once in each [`CUT_OFF_PAUSE`] and not after every edit, because
+/// checking all of them takes seconds.
 const CUT_OFF_MISSING_MAX: usize = 500;
 const CUT_OFF_PAUSE: Duration = Duration::from_secs(600);
 
+/// The files for which one [`Downloads`] worker is responsible.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum DownloadKind {
     Previews,
@@ -57,6 +69,7 @@ pub(crate) enum DownloadKind {
 }
 
 impl DownloadKind {
+    /// Whether this device has a photo's files of this kind. Their content is not checked.
     fn is_here(self, replication: &Replication, id: &FileHash, thumbhash: &[u8]) -> bool {
         match self {
             // A photo without a thumbhash has no preview.
@@ -71,8 +84,8 @@ impl DownloadKind {
         }
     }
 
-    /// Whether this file is in place on the device. It counts only once the ledger says so, because a report about
-    /// whole blocks would otherwise make it a copy.
+    /// Whether the ledger records that `device` reads this original from a folder in place. It is not enough that the
+    /// file is there: without that record, a report about its block would count it as a copy.
     fn is_in_place(self, view: &View, device: DeviceId, id: &FileHash) -> Result<bool> {
         Ok(self == Self::Originals && view.is_in_place(device, id)?)
     }
@@ -81,42 +94,50 @@ impl DownloadKind {
 /// A photo whose file is missing on this device.
 #[derive(Clone, Debug)]
 struct Missing {
-    /// The block that added it. For a pending photo it is above all blocks.
+    /// The block that added the photo, or `Height::MAX` for a pending photo.
     height: Height,
     added_by: DeviceId,
     /// Why the last download failed.
-    why: Option<Arc<str>>,
+    failure: Option<Arc<str>>,
+}
+
+impl Missing {
+    fn is_pending(&self) -> bool {
+        self.height == Height::MAX
+    }
 }
 
 /// Downloads missing files of one kind.
 pub(crate) struct Downloads {
-    what: DownloadKind,
-    /// Nothing is missing up to this block, and the household knows it.
-    mark: Height,
-    looked_at: Height,
-    /// The hash of that block when it was checked.
-    looked_at_hash: Option<BlockHash>,
-    /// How far the pending photos were checked.
-    pending_seen: Cursor,
-    /// The originals of pending photos that are here, of which the household was not told yet.
-    pending_here: Vec<FileHash>,
-    /// The originals that are not downloaded: overwritten versions, and those that wait for a person to say where their
-    /// folder is. A report about their blocks has to leave them out.
-    needless: Vec<FileHash>,
-    /// Those that wait for a person. They are downloaded after all if no folder gets them.
+    kind: DownloadKind,
+    /// Up to this block nothing is missing and nothing is left to report. This height is saved.
+    complete_height: Height,
+    /// The last block that was scanned.
+    scanned_height: Height,
+    /// The hash that this block had when it was scanned. Another hash means that the history has changed.
+    scanned_hash: Option<BlockHash>,
+    /// How far the pending photos were scanned.
+    pending_cursor: Cursor,
+    /// The originals of pending photos that are here and are not recorded in the ledger yet.
+    unrecorded_pending: Vec<FileHash>,
+    /// The originals that are skipped on purpose: overwritten versions, and those in `held_back`. A report about their
+    /// blocks has to name them as exceptions.
+    skipped: Vec<FileHash>,
+    /// The originals that wait until a person says where their folder in place is. They are downloaded after all if no
+    /// folder gets them.
     held_back: BTreeMap<FileHash, Missing>,
+    /// The files to download.
     missing: BTreeMap<FileHash, Missing>,
-    /// How many files of the checked blocks are here.
-    here: u64,
-    /// Whether originals arrived above the mark, or arrived again, and the household was not told
-    /// yet.
+    /// How many of the scanned files are here, for the progress display.
+    present_count: u64,
+    /// Whether a report is owed, because originals have arrived since the last report.
     has_unreported: bool,
     /// When the last round ended.
     quiet_since: Instant,
-    /// When the last reports were made that did not wait.
+    /// The times of the recent reports that did not wait for [`REPORT_AFTER`].
     prompt_reports: Vec<Instant>,
     /// When the missing files were last tried, if there was no source then.
-    tried_cut_off: Option<Instant>,
+    last_try_without_source: Option<Instant>,
 }
 
 impl Worker<Replication> for Downloads {
@@ -133,50 +154,52 @@ impl Worker<Replication> for Downloads {
 
     async fn round(&mut self, replication: &Replication) -> Result<Next> {
         replication.tasks().after_first_photos().await;
-        if self.what == DownloadKind::Originals && placement(replication) != Placement::All {
-            // Files that are dropped in the meantime may belong to blocks below the mark.
-            write_mark(replication, self.what, 0, None);
+        if self.kind == DownloadKind::Originals && placement(replication) != Placement::All {
+            // `KeptOriginals` may drop originals of any block, so the saved progress is no longer true.
+            write_mark(replication, self.kind, 0, None);
             // There is no download progress to show.
             replication
                 .copies()
                 .downloads
                 .send_replace(DownloadProgress::default());
+            // This returns only when the device is set to keep all originals again.
             worker::run(replication, KeptOriginals::default()).await;
-            *self = Self::read(replication, self.what);
-            // The household was told that this device drops some originals. Now it keeps all of
-            // them again, no matter who added them.
+            *self = Self::read(replication, self.kind);
+            // The ledger says that this device has dropped some originals, including ones that it added itself. So a
+            // report is owed even if the scan finds no photo from another device.
             self.has_unreported = true;
         }
         if self.has_new_history(replication) {
-            write_mark(replication, self.what, 0, None);
-            *self = Self::read(replication, self.what);
+            write_mark(replication, self.kind, 0, None);
+            *self = Self::read(replication, self.kind);
         }
+        // Missing pending photos do not delay the report, because it covers only blocks.
         if self.has_unreported
-            && self.missing.values().all(|one| one.height == Height::MAX)
+            && self.missing.values().all(Missing::is_pending)
             && self.quiet_since.elapsed() >= REPORT_AFTER
         {
-            self.record(replication).await;
+            self.report(replication).await;
         }
-        let is_more = self
-            .go_on(replication, replication.projection().height())
+        let has_more = self
+            .scan_and_download(replication, replication.projection().height())
             .await;
         self.quiet_since = Instant::now();
-        let is_more = is_more.inspect_err(|error| {
-            self.tell(replication, false, Some(error.to_string()));
+        let has_more = has_more.inspect_err(|error| {
+            self.publish_progress(replication, false, Some(error.to_string()));
         })?;
-        if is_more {
+        if has_more {
             return Ok(Next::Now);
         }
-        self.tell(replication, true, None);
+        self.publish_progress(replication, true, None);
         self.prompt_reports
-            .retain(|at| at.elapsed() < PROMPT_REPORTS.1);
+            .retain(|at| at.elapsed() < PROMPT_REPORTS_PERIOD);
         if self.has_unreported
             && self.missing.is_empty()
-            && self.prompt_reports.len() < PROMPT_REPORTS.0
+            && self.prompt_reports.len() < PROMPT_REPORTS_MAX
             && replication.node().status().quorum
         {
             self.prompt_reports.push(Instant::now());
-            self.record(replication).await;
+            self.report(replication).await;
         }
         Ok(match self.has_unreported {
             _ if !self.missing.is_empty() => Next::Retry,
@@ -187,101 +210,109 @@ impl Worker<Replication> for Downloads {
 }
 
 impl Downloads {
-    /// Reads the progress that the last run of the program saved.
-    pub(crate) fn read(replication: &Replication, what: DownloadKind) -> Self {
-        let (mark, looked_at_hash) = read_mark(replication, what);
+    /// Creates the worker with the progress that was saved last.
+    pub(crate) fn read(replication: &Replication, kind: DownloadKind) -> Self {
+        let (complete_height, scanned_hash) = read_mark(replication, kind);
         Self {
-            what,
-            mark,
-            looked_at: mark,
-            looked_at_hash,
-            pending_seen: Cursor::default(),
-            pending_here: Vec::new(),
-            needless: Vec::new(),
+            kind,
+            complete_height,
+            scanned_height: complete_height,
+            scanned_hash,
+            pending_cursor: Cursor::default(),
+            unrecorded_pending: Vec::new(),
+            skipped: Vec::new(),
             held_back: BTreeMap::new(),
             missing: BTreeMap::new(),
-            here: 0,
+            present_count: 0,
             has_unreported: false,
             quiet_since: Instant::now(),
             prompt_reports: Vec::new(),
-            tried_cut_off: None,
+            last_try_without_source: None,
         }
     }
 
-    /// Checks the blocks up to `height` and downloads the missing files that are available. Returns
-    /// whether more blocks can be checked now.
-    async fn go_on(&mut self, replication: &Replication, height: Height) -> Result<bool> {
-        let before = self.looked_at;
-        self.look(replication, height).await?;
-        let has_more_pending = self.look_at_pending(replication).await?;
+    /// Scans the blocks up to `height` and the pending photos, and downloads the missing files that are available.
+    /// Returns whether there is more to scan right away.
+    async fn scan_and_download(
+        &mut self,
+        replication: &Replication,
+        height: Height,
+    ) -> Result<bool> {
+        let before = self.scanned_height;
+        self.scan_blocks(replication, height).await?;
+        let has_more_pending = self.scan_pending(replication).await?;
         let is_cut_off = is_cut_off(replication) || is_paused(replication.node());
-        let is_resting = is_cut_off
+        let skips_downloads = is_cut_off
             && self.missing.len() > CUT_OFF_MISSING_MAX
             && self
-                .tried_cut_off
+                .last_try_without_source
                 .is_some_and(|tried| tried.elapsed() < CUT_OFF_PAUSE);
-        if !is_resting {
-            self.forget_unwanted(replication).await?;
-            self.tell(replication, false, None);
+        if !skips_downloads {
+            self.set_aside_unwanted(replication).await?;
+            self.publish_progress(replication, false, None);
             let before = self.missing.len();
-            self.note_missing(replication).await?;
+            self.publish_missing_bytes(replication).await?;
             self.fetch(replication).await?;
             if self.missing.len() < before {
-                self.note_missing(replication).await?;
+                self.publish_missing_bytes(replication).await?;
             }
-            self.tried_cut_off = is_cut_off.then(Instant::now);
+            self.last_try_without_source = is_cut_off.then(Instant::now);
         }
         self.record_pending(replication).await?;
+        // The saved height waits for the report. Otherwise a restart would skip these blocks and never report them.
         if !self.has_unreported {
-            self.advance(replication);
+            self.save_progress(replication);
         }
         let has_room = self.missing.len() < MISSING_MAX;
-        Ok((before < self.looked_at && self.looked_at < height || has_more_pending) && has_room)
+        let has_more_blocks = before < self.scanned_height && self.scanned_height < height;
+        Ok((has_more_blocks || has_more_pending) && has_room)
     }
 
-    /// Searches the blocks up to `height` for photos whose files are missing here. Stops at a block
-    /// that does not build on the blocks checked before.
-    async fn look(&mut self, replication: &Replication, height: Height) -> Result<()> {
-        while self.looked_at < height && self.missing.len() < MISSING_MAX {
-            let here = replication.clone();
-            let what = self.what;
-            let from = self.looked_at + 1;
-            let mut below = self.looked_at_hash;
-            let look = move || {
-                let mut blocks = next_blocks(here.node(), from, height)?;
-                // If the chain's history changed in the meantime, all blocks are checked again.
-                let stands = blocks.iter().take_while(|block| {
-                    let before = below.replace(block.hash());
+    /// Scans the blocks up to `height` for photos whose files are missing here. Stops at a block that does not build on
+    /// the blocks scanned before.
+    async fn scan_blocks(&mut self, replication: &Replication, height: Height) -> Result<()> {
+        while self.scanned_height < height && self.missing.len() < MISSING_MAX {
+            let handle = replication.clone();
+            let kind = self.kind;
+            let from = self.scanned_height + 1;
+            let mut previous_hash = self.scanned_hash;
+            let scan_next = move || {
+                let mut blocks = next_blocks(handle.node(), from, height)?;
+                // If the history has changed meanwhile, stop at the first foreign block. The next round starts again.
+                let continuing = blocks.iter().take_while(|block| {
+                    let before = previous_hash.replace(block.hash());
                     before.is_none_or(|hash| hash == block.header().prev)
                 });
-                let stands = stands.count();
-                blocks.truncate(stands);
-                let mut seen = Seen::default();
+                let continuing = continuing.count();
+                blocks.truncate(continuing);
+                let mut scan = BlockScan::default();
                 for block in &blocks {
-                    seen.look_at(&here, what, block)?;
+                    scan.add_block(&handle, kind, block)?;
                 }
                 let last = blocks.last().map(|last| (last.height(), last.hash()));
-                Ok((last, seen))
+                Ok((last, scan))
             };
-            let (last, seen) = replication.tasks().blocking(look).await?;
+            let (last, scan) = replication.tasks().blocking(scan_next).await?;
             let Some((height, hash)) = last else {
                 break;
             };
-            self.missing.extend(seen.missing);
-            self.here += seen.here;
-            self.has_unreported |= seen.others && self.what == DownloadKind::Originals;
-            self.looked_at = height;
-            self.looked_at_hash = Some(hash);
+            self.missing.extend(scan.missing);
+            self.present_count += scan.present_count;
+            // A photo that this device has added itself already counts as held here.
+            self.has_unreported |=
+                scan.has_photos_of_others && self.kind == DownloadKind::Originals;
+            self.scanned_height = height;
+            self.scanned_hash = Some(hash);
         }
         Ok(())
     }
 
-    /// Whether the chain's history differs from the one that was checked. A chain under repair is
-    /// shorter for a while, but its history is the same.
+    /// Whether the chain's history differs from the one that was scanned. A chain under repair is shorter for a while,
+    /// but its history is the same.
     fn has_new_history(&self, replication: &Replication) -> bool {
         match (
-            self.looked_at_hash,
-            hash_at(replication.node(), self.looked_at),
+            self.scanned_hash,
+            hash_at(replication.node(), self.scanned_height),
         ) {
             (None, _) => false,
             (Some(before), Some(now)) => before != now,
@@ -289,67 +320,74 @@ impl Downloads {
         }
     }
 
-    /// Purged photos are not downloaded, and neither are originals in place and versions that nobody needs. Originals
-    /// whose folder in place is asked for wait for the answer.
-    async fn forget_unwanted(&mut self, replication: &Replication) -> Result<()> {
+    /// Removes from `missing` what must not be downloaded. Purged photos and originals in place are forgotten. Versions
+    /// that nobody needs go to `skipped`. Originals whose folder in place is being asked for go to `held_back` and
+    /// `skipped`.
+    async fn set_aside_unwanted(&mut self, replication: &Replication) -> Result<()> {
+        // A person may have answered since the last round, so the held back originals are judged again.
         let was_held_back = BTreeSet::from_iter(self.held_back.keys().copied());
         self.missing.append(&mut self.held_back);
-        self.needless.retain(|id| !was_held_back.contains(id));
+        self.skipped.retain(|id| !was_held_back.contains(id));
         let ids: Vec<_> = self.missing.keys().copied().collect();
-        let what = self.what;
-        let here = replication.device();
+        let kind = self.kind;
+        let this_device = replication.device();
         let core = replication.core.clone();
         let unwanted = replication.read(move |view| {
-            let awaited = match what {
+            let awaited = match kind {
                 DownloadKind::Originals if !ids.is_empty() => former_folders::held_back(&core)?,
                 _ => HashSet::new(),
             };
             let is_awaited = |id: &FileHash| {
                 let stores = core.stores();
-                what == DownloadKind::Originals
+                kind == DownloadKind::Originals
                     && (awaited.contains(id) || stores.in_place.is_awaited(id))
             };
             let mut unwanted = Vec::new();
-            let mut needless = Vec::new();
+            let mut skipped = Vec::new();
             let mut held_back = Vec::new();
             for id in ids {
-                if view.contains(&id)? && !view.contains_unpurged(&id)?
-                    || what.is_in_place(view, here, &id)?
-                {
+                let is_purged = view.contains(&id)? && !view.contains_unpurged(&id)?;
+                if is_purged || kind.is_in_place(view, this_device, &id)? {
                     unwanted.push(id);
                 } else if is_skipped(&core, view, &id)? {
-                    needless.push(id);
+                    skipped.push(id);
                 } else if is_awaited(&id) {
                     held_back.push(id);
                 }
             }
-            Ok((unwanted, needless, held_back))
+            Ok((unwanted, skipped, held_back))
         });
-        let (unwanted, needless, held_back) = unwanted.await?;
-        for id in unwanted.iter().chain(&needless) {
+        let (unwanted, skipped, held_back) = unwanted.await?;
+        for id in unwanted.iter().chain(&skipped) {
             self.missing.remove(id);
         }
         for id in &held_back {
             self.held_back.extend(self.missing.remove_entry(id));
         }
-        if what == DownloadKind::Originals {
-            self.needless.extend(needless.into_iter().chain(held_back));
+        if kind == DownloadKind::Originals {
+            self.skipped.extend(skipped.into_iter().chain(held_back));
         }
         Ok(())
     }
 
-    /// Records in the ledger that this device holds the downloaded originals.
-    async fn record(&mut self, replication: &Replication) {
+    /// Reports in the ledger that this device holds the originals of the scanned blocks. After a failure the report is
+    /// still owed.
+    async fn report(&mut self, replication: &Replication) {
+        // A restored device must not write before its user does, because its first edit starts a new branch.
         if !replication.belongs() {
             return;
         }
-        let from = self.mark + 1;
-        let to = self.looked_at;
-        match record_all(replication, from, to, &self.needless).await {
+        debug_assert!(
+            self.complete_height <= self.scanned_height,
+            "only scanned blocks can be complete"
+        );
+        let from = self.complete_height + 1;
+        let to = self.scanned_height;
+        match report_blocks(replication, from, to, &self.skipped).await {
             Ok(()) => {
-                self.needless.clear();
+                self.skipped.clear();
                 self.has_unreported = false;
-                self.advance(replication);
+                self.save_progress(replication);
             }
             Err(error) => {
                 tracing::warn!(%error, "cannot tell the household which originals arrived here");
@@ -360,93 +398,97 @@ impl Downloads {
     /// Downloads the missing files that are available.
     async fn fetch(&mut self, replication: &Replication) -> Result<()> {
         let unavailable = self.unavailable(replication).await?;
-        // The latest photos first, because people look at those.
+        // The latest photos come first, because people look at those.
         let wanted = self
             .missing
             .iter()
             .filter(|(id, _)| !unavailable.contains(id));
         let mut wanted: Vec<_> = wanted
-            .map(|(&id, one)| (id, one.height, one.added_by))
+            .map(|(&id, file)| (id, file.height, file.added_by))
             .collect();
         wanted.sort_by_key(|&(_, height, _)| std::cmp::Reverse(height));
-        let what = self.what;
+        let kind = self.kind;
         let fetched = wanted.into_iter().map(|(id, _, added_by)| async move {
-            let done = match what {
+            let done = match kind {
                 DownloadKind::Previews => previews(replication, id, added_by).await,
-                // The placement no longer asks for all originals.
+                // The placement has changed during this round, and no longer asks for all originals.
                 DownloadKind::Originals if placement(replication) != Placement::All => {
-                    Ok(Came::Not(None))
+                    Ok(Outcome::Absent(None))
                 }
                 DownloadKind::Originals => original(replication, id).await,
             };
             (id, done)
         });
-        let mut fetched = several_at_once(replication.node(), fetched);
-        while let Some((id, came)) = fetched.next().await {
-            match came? {
-                Came::Here => {
+        let mut fetched = run_concurrently(replication.node(), fetched);
+        while let Some((id, outcome)) = fetched.next().await {
+            match outcome? {
+                Outcome::Present => {
                     let is_pending = self
                         .missing
                         .remove(&id)
-                        .is_some_and(|one| one.height == Height::MAX);
-                    self.here += 1;
-                    match what {
-                        DownloadKind::Originals if is_pending => self.pending_here.push(id),
+                        .is_some_and(|file| file.is_pending());
+                    self.present_count += 1;
+                    match kind {
+                        DownloadKind::Originals if is_pending => self.unrecorded_pending.push(id),
                         DownloadKind::Originals => self.has_unreported = true,
                         DownloadKind::Previews => {}
                     }
-                    self.tell(replication, false, None);
+                    self.publish_progress(replication, false, None);
                 }
-                Came::Not(why) => {
+                Outcome::Absent(failure) => {
                     let missing = self.missing.get_mut(&id);
-                    missing.into_iter().for_each(|one| one.why.clone_from(&why));
+                    missing
+                        .into_iter()
+                        .for_each(|file| file.failure.clone_from(&failure));
                 }
             }
         }
         Ok(())
     }
 
-    async fn note_missing(&self, replication: &Replication) -> Result<()> {
-        match self.what {
+    async fn publish_missing_bytes(&self, replication: &Replication) -> Result<()> {
+        match self.kind {
             DownloadKind::Originals => {
-                note_missing(replication, self.missing.keys().copied().collect()).await
+                publish_missing_bytes(replication, self.missing.keys().copied().collect()).await
             }
             DownloadKind::Previews => Ok(()),
         }
     }
 
-    /// Publishes the progress of the originals.
-    fn tell(&self, replication: &Replication, settled: bool, trouble: Option<String>) {
-        if self.what != DownloadKind::Originals {
+    /// Publishes the progress of the originals for the status. `settled` means that each missing original was tried,
+    /// and `trouble` is an error that stops all downloads.
+    fn publish_progress(&self, replication: &Replication, settled: bool, trouble: Option<String>) {
+        if self.kind != DownloadKind::Originals {
             return;
         }
         let missing = self.missing.len() as u64;
-        replication.copies().downloads.send_modify(|coming| {
-            (coming.here, coming.missing) = (self.here, Some(missing));
-            coming.held_back = self.held_back.len() as u64;
+        replication.copies().downloads.send_modify(|progress| {
+            (progress.here, progress.missing) = (self.present_count, Some(missing));
+            progress.held_back = self.held_back.len() as u64;
             if settled {
                 let failed = self.missing.iter();
-                let failed = failed.filter_map(|(&id, one)| Some((id, one.why.clone()?)));
-                coming.failed = failed.collect::<BTreeMap<_, _>>().into();
+                let failed = failed.filter_map(|(&id, file)| Some((id, file.failure.clone()?)));
+                progress.failed = failed.collect::<BTreeMap<_, _>>().into();
             }
-            (coming.settled, coming.trouble) = (settled, trouble);
+            (progress.settled, progress.trouble) = (settled, trouble);
         });
     }
 
-    fn advance(&mut self, replication: &Replication) {
+    /// Raises `complete_height` to just below the first block with a missing or held back file, and saves it.
+    fn save_progress(&mut self, replication: &Replication) {
         let missing = self.missing.values().chain(self.held_back.values());
-        let lowest = missing.map(|one| one.height).min();
-        let done = lowest.map_or(self.looked_at, |lowest| {
-            lowest.saturating_sub(1).min(self.looked_at)
+        let lowest = missing.map(|file| file.height).min();
+        let done = lowest.map_or(self.scanned_height, |lowest| {
+            lowest.saturating_sub(1).min(self.scanned_height)
         });
-        if done <= self.mark {
+        if done <= self.complete_height {
             return;
         }
         let hash = hash_at(replication.node(), done);
-        // Otherwise the block was not checked yet.
+        // After a change of history, `hash` may belong to a block that was never scanned.
         if !self.has_new_history(replication) {
-            self.mark = done;
-            write_mark(replication, self.what, done, hash);
+            self.complete_height = done;
+            write_mark(replication, self.kind, done, hash);
         }
     }
 }
@@ -458,35 +500,38 @@ fn is_cut_off(replication: &Replication) -> bool {
         && replication.copies().known_backup.origin_address().is_none()
 }
 
-/// Records that this device holds the originals that the blocks from `from` to `to` added, except the `needless` ones,
-/// and those that it had reported as dropped.
-async fn record_all(
+/// Records that this device holds the originals that the blocks from `from` to `to` added, except those in `skipped`.
+/// Originals that the ledger lists as absent here, and that are intact again, are recorded one by one.
+async fn report_blocks(
     replication: &Replication,
     from: Height,
     to: Height,
-    needless: &[FileHash],
+    skipped: &[FileHash],
 ) -> Result<()> {
-    let here = replication.device();
-    let absent = replication.read(move |catalog| Ok(catalog.absent(here)?));
-    let mut back = Vec::new();
+    let this_device = replication.device();
+    let absent = replication.read(move |catalog| Ok(catalog.absent(this_device)?));
+    let mut recovered = Vec::new();
     for id in absent.await? {
-        // A damaged file may be there as well.
+        // The file may be the damaged one for which it was recorded as absent, so it is hashed.
         if replication.stores().originals.holds(&id)
             && let Some(photo) = replication.find_photo(id).await?
             && is_whole(replication, &photo).await?
         {
-            back.push(id);
+            recovered.push(id);
         }
     }
     let _held = replication.state.copies_lock.lock().await;
-    back.retain(|id| replication.stores().originals.holds(id));
-    // The report makes a copy of each original that it does not name, unless the ledger has that one in place.
-    let mut lacking = needless.to_vec();
+    // A file may have been deleted before the lock was taken.
+    recovered.retain(|id| replication.stores().originals.holds(id));
+    // The report counts each original that it does not name as a copy, unless the ledger has that original in place.
+    let mut lacking = skipped.to_vec();
     let lacking = replication.read(move |view| {
-        let in_place = HashSet::<_>::from_iter(view.in_place(here)?);
+        let in_place = HashSet::<_>::from_iter(view.in_place(this_device)?);
         lacking.retain(|id| !in_place.contains(id));
         Ok(lacking)
     });
     scrub::record(replication, from, to, &lacking.await?).await?;
-    records::record(replication, &back, &[]).await.map(drop)
+    records::record(replication, &recovered, &[])
+        .await
+        .map(drop)
 }

@@ -1,4 +1,5 @@
-//! Why a request to this crate fails, with what the user needs to fix it.
+//! The errors that explain why an original can be neither read nor replaced. Where the user can do something, such as
+//! connecting a disk, the text says so.
 
 use kinfolio_catalog::FileHash;
 use kinfolio_core::error::{Code, FeatureError};
@@ -13,7 +14,7 @@ pub enum RepairError {
     OriginalDamaged {
         /// The photo.
         id: FileHash,
-        /// What is wrong with it.
+        /// What is wrong with this device's copy.
         fault: String,
         /// Why no other copy is available.
         reason: String,

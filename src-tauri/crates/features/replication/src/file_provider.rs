@@ -1,5 +1,8 @@
-//! Serves files to other devices: any original or preview that this device holds, and the catalogue
-//! for a new device.
+//! Answers the requests of the household's other devices for files: originals, previews, converted videos and bundles,
+//! and a copy of the catalogue for a new device. The ledger's node calls [`FileProvider`] through the trait `Files`.
+//!
+//! Originals are sent without hashing them first, because the receiver verifies them. An original that cannot be opened
+//! is reported as suspect, so that `recheck.rs` repairs it or corrects the ledger.
 
 use std::io;
 use std::sync::Arc;
@@ -22,24 +25,26 @@ use tokio::time::Instant;
 use tokio_stream::wrappers::ReceiverStream;
 use tokio_util::io::ReaderStream;
 
-/// Checkpoints served at the same time. Each reads the whole catalogue.
+/// How many copies of the catalogue are sent at the same time. Each reads the whole catalogue.
 const CHECKPOINTS_AT_ONCE: usize = 2;
 
 /// Bytes of a video that are read at once.
 const PIECE_BYTES: usize = 256 << 10;
 
-/// Checkpoint pieces that may wait to be sent.
+/// How many pieces of the catalogue may wait to be sent.
 const PIECES_WAITING: usize = 8;
 
 /// Serves files to the household's other devices.
 #[derive(Clone, derive_more::Debug)]
 #[debug("FileProvider")]
 pub struct FileProvider {
+    /// The stores and the catalogue from which files are served.
     served: Served,
     checkpoints: Arc<Semaphore>,
     /// Only one original at a time is hashed for other devices.
     hashing: Arc<Semaphore>,
-    others: Arc<dyn Fn(FileRef, u64) -> Opening + Send + Sync>,
+    /// Opens the kinds of files that belong to other features.
+    open_other: Arc<dyn Fn(FileRef, u64) -> Opening + Send + Sync>,
 }
 
 type Opening = BoxFuture<'static, Result<OpenedFile, FileRefused>>;
@@ -53,8 +58,8 @@ impl Files for FileProvider {
         let provider = self.clone();
         let id = FileHash(file.id);
         let Some(kind) = FileKind::of(file) else {
-            let why = "this version does not know that kind of file".to_owned();
-            return std::future::ready(Err(FileRefused::Unreadable(why))).boxed();
+            let reason = "this version does not know that kind of file".to_owned();
+            return std::future::ready(Err(FileRefused::Unreadable(reason))).boxed();
         };
         match kind {
             FileKind::Original => provider.original(id, offset).boxed(),
@@ -65,44 +70,48 @@ impl Files for FileProvider {
             FileKind::BundleList | FileKind::Bundle => {
                 provider.served.bundles.serve(file, offset).boxed()
             }
-            FileKind::Findings | FileKind::Secrets | FileKind::Model => (self.others)(file, offset),
+            FileKind::Findings | FileKind::Secrets | FileKind::Model => {
+                (self.open_other)(file, offset)
+            }
         }
     }
 
-    /// Runs at low load: after each original it pauses for as long as the check took.
+    /// Hashes these originals for a device that wants to know whether this device's copies are good (`confirm.rs`).
+    /// After each original it pauses for as long as the hashing took, to keep the load low.
     fn inspect(&self, ids: Vec<[u8; 32]>) -> BoxStream<'static, Inspected> {
         let provider = self.clone();
-        let looks = stream::iter(ids).then(move |id| provider.clone().look_at(id));
-        looks.boxed()
+        let results = stream::iter(ids).then(move |id| provider.clone().inspect_original(id));
+        results.boxed()
     }
 
     fn checkpoint(&self) -> Checkpoint {
-        let (pieces, sent) = mpsc::channel(PIECES_WAITING);
+        let (pieces, received) = mpsc::channel(PIECES_WAITING);
         let provider = self.clone();
         threads::spawn_streaming(move || provider.send_checkpoint(&pieces));
-        ReceiverStream::new(sent).boxed()
+        ReceiverStream::new(received).boxed()
     }
 }
 
 impl FileProvider {
-    /// `others` opens the kinds of files that belong to other features, from an offset.
+    /// Creates the provider. `open_other` opens the kinds of files that belong to other features, such as findings and
+    /// secrets, from an offset.
     pub fn new(
         served: Served,
-        others: impl Fn(FileRef, u64) -> Opening + Send + Sync + 'static,
+        open_other: impl Fn(FileRef, u64) -> Opening + Send + Sync + 'static,
     ) -> Self {
         Self {
             served,
             checkpoints: Arc::new(Semaphore::new(CHECKPOINTS_AT_ONCE)),
             hashing: Arc::new(Semaphore::new(1)),
-            others: Arc::new(others),
+            open_other: Arc::new(open_other),
         }
     }
 
     /// Sends the current catalogue until it is complete or the receiver stops.
     fn send_checkpoint(&self, to: &mpsc::Sender<io::Result<Bytes>>) {
-        // The receiver may be gone.
-        let refuse = |why: String| drop(threads::wait(to.send(Err(io::Error::other(why)))));
-        let Ok(_place) = self.checkpoints.try_acquire() else {
+        // Sending fails only if the receiver is gone, and then nobody needs the error.
+        let refuse = |reason: String| drop(threads::wait(to.send(Err(io::Error::other(reason)))));
+        let Ok(_slot) = self.checkpoints.try_acquire() else {
             return refuse(
                 "the device is already sending its catalogue to others: try again later".to_owned(),
             );
@@ -110,13 +119,16 @@ impl FileProvider {
         let Some(catalog) = self.served.catalog.get() else {
             return refuse("the device's catalogue is not open yet: try again later".to_owned());
         };
-        let mut take = |piece| threads::wait(to.send(Ok(piece))).is_ok();
-        let given = catalog.snapshot().and_then(|now| now.checkpoint(&mut take));
-        if let Err(error) = given {
+        let mut send_piece = |piece| threads::wait(to.send(Ok(piece))).is_ok();
+        let written = catalog
+            .snapshot()
+            .and_then(|snapshot| snapshot.checkpoint(&mut send_piece));
+        if let Err(error) = written {
             refuse(error.to_string());
         }
     }
 
+    /// Streams an original from `offset` on.
     async fn original(self, id: FileHash, offset: u64) -> Result<OpenedFile, FileRefused> {
         let opened = self
             .served
@@ -152,18 +164,19 @@ impl FileProvider {
         }
     }
 
-    /// Hashes a stored original of any length.
-    async fn look_at(self, id: [u8; 32]) -> Inspected {
+    /// Whether the library's own copy of an original has the right hash. A file in place does not count, because it is
+    /// no copy.
+    async fn inspect_original(self, id: [u8; 32]) -> Inspected {
         // The semaphore is never closed.
-        let _place = self.hashing.acquire().await;
+        let _slot = self.hashing.acquire().await;
         let began = Instant::now();
         let originals = self.served.originals.stored();
-        let look = tokio::task::spawn_blocking(move || {
+        let task = tokio::task::spawn_blocking(move || {
             let id = FileHash(id);
             let size = originals.len(&id).ok().flatten();
             size.is_some_and(|size| original_check::inspect(&originals, id, size).is_none())
         });
-        let whole = look.await.unwrap_or(false);
+        let whole = task.await.unwrap_or(false);
         if !whole {
             self.served.suspect_copies.here(FileHash(id));
         }
@@ -171,7 +184,8 @@ impl FileProvider {
         Inspected { id, whole }
     }
 
-    /// Sends a converted video, if it is here. Other devices convert their own videos.
+    /// Streams a converted video from `offset` on, if this device already has it. No video is converted for another
+    /// device.
     async fn video(self, id: FileHash, offset: u64) -> Result<OpenedFile, FileRefused> {
         let unreadable = |error: io::Error| FileRefused::Unreadable(error.to_string());
         let open = move || self.served.converted_videos.get(&id);
@@ -188,28 +202,28 @@ impl FileProvider {
         })
     }
 
-    /// Generates a missing preview from the original, if that is here.
+    /// Sends a preview from `offset` on. A missing preview is drawn from the original, if that is here.
     async fn preview(
         self,
         id: FileHash,
         size: PreviewSize,
         offset: u64,
     ) -> Result<OpenedFile, FileRefused> {
-        let made = tokio::task::spawn_blocking(move || {
+        let ensured = tokio::task::spawn_blocking(move || {
             let orientation = || {
                 let photo = self
                     .served
                     .catalog
                     .get()
-                    .and_then(|one| one.view().ok()?.photo(&id).ok()?);
+                    .and_then(|catalog| catalog.view().ok()?.photo(&id).ok()?);
                 photo.map_or(1, |photo| photo.metadata.orientation)
             };
             self.served
                 .previews
                 .ensure(&id, size, &self.served.originals, orientation)
         });
-        let made = made.await;
-        let jpeg = made.map_err(|error| FileRefused::Unreadable(error.to_string()))?;
+        let ensured = ensured.await;
+        let jpeg = ensured.map_err(|error| FileRefused::Unreadable(error.to_string()))?;
         let jpeg = jpeg.map_err(|error| match error {
             PreviewError::NoPreview { .. }
             | PreviewError::Original(

@@ -1,8 +1,13 @@
-//! Moves originals between the library and folders in place: it writes a lost folder again from the backup, and it
-//! frees the room of copies whose files are in place too.
+//! Moves originals between the library and folders in place, in both directions. `library/in_place.rs` calls this
+//! module.
 //!
-//! These are the only files that Kinfolio writes for a folder in place. They go where a person has said, and never
-//! replace one.
+//! [`WritingFolders`] fills a folder again, for example on a new disk after the old one has died. It downloads each
+//! original into the library, copies it into the folder, and deletes the library's copy. These are the only files that
+//! Kinfolio writes into a folder in place. They go where a person has said, and never replace an existing file.
+//!
+//! [`free_room`] deletes the library's copies of files that are in place too. A person can change or delete a file in
+//! place at any time. So a copy goes only after the file in place and the copy in a backup on another disk were both
+//! hashed.
 
 use std::collections::{BTreeMap, HashSet};
 use std::fs::{self, File};
@@ -28,34 +33,41 @@ use parking_lot::Mutex;
 use crate::Replication;
 use crate::original::fetch;
 
-/// An original passes through the library on its way into a folder. After so many files or bytes, those copies go.
-const BATCH: (usize, u64) = (200, 200 << 20);
+/// An original passes through the library on its way into a folder. These temporary copies are deleted after this many
+/// files or after [`BATCH_BYTES`], so the library's disk needs no room for the whole folder.
+const BATCH_FILES: usize = 200;
+const BATCH_BYTES: u64 = 200 << 20;
 
-/// After so many files in a row have failed, the backup is taken to be out of reach.
+/// After this many files in a row have failed, the backup is probably out of reach, and the folder waits for the next
+/// round.
 const FAILURES_MAX: usize = 20;
 
 /// What this process is doing for each folder.
 #[derive(Default)]
 pub(crate) struct State(Mutex<BTreeMap<FolderId, Progress>>);
 
-/// The work for one folder.
+/// The progress of writing files into one folder, or of freeing their copies.
 #[derive(Clone, Debug, Default)]
 pub struct Progress {
     /// Whether copies are being checked and deleted.
     pub is_freeing: bool,
-    /// The copies that have gone since that was last asked for.
+    /// How many copies were deleted since the last start of [`free_room`].
     pub freed: u64,
     /// Why files could not be written or freed. Writing is tried again.
     pub trouble: Option<Trouble>,
 }
 
-/// The work for a folder.
+/// The current progress for a folder.
 pub fn progress(replication: &Replication, folder: FolderId) -> Progress {
     let all = replication.state.in_place.0.lock();
     all.get(&folder).cloned().unwrap_or_default()
 }
 
-fn note(replication: &Replication, folder: FolderId, change: impl FnOnce(&mut Progress)) {
+fn update_progress(
+    replication: &Replication,
+    folder: FolderId,
+    change: impl FnOnce(&mut Progress),
+) {
     change(
         replication
             .state
@@ -67,7 +79,7 @@ fn note(replication: &Replication, folder: FolderId, change: impl FnOnce(&mut Pr
     );
 }
 
-/// Writes the files that a person wants back.
+/// The worker that writes the files which a person wants back in their folder (`Mark::Wanted`).
 pub(crate) struct WritingFolders;
 
 impl Worker<Replication> for WritingFolders {
@@ -82,56 +94,68 @@ impl Worker<Replication> for WritingFolders {
 
     async fn round(&mut self, replication: &Replication) -> Result<Next> {
         let in_place = replication.stores().in_place.clone();
-        let mut is_left = false;
-        for status in in_place.folders().into_iter().filter(|one| one.wanted > 0) {
+        let mut has_wanted_files = false;
+        for status in in_place
+            .folders()
+            .into_iter()
+            .filter(|status| status.wanted > 0)
+        {
             let folder = status.folder.id;
             let written = write_folder(replication, folder).await;
-            is_left |= in_place.folder(folder).is_some_and(|now| now.wanted > 0);
+            has_wanted_files |= in_place.folder(folder).is_some_and(|now| now.wanted > 0);
             let trouble = written.as_ref().err().map(Trouble::from);
-            note(replication, folder, |progress| progress.trouble = trouble);
+            update_progress(replication, folder, |progress| progress.trouble = trouble);
         }
-        Ok(if is_left { Next::Retry } else { Next::Change })
+        Ok(if has_wanted_files {
+            Next::Retry
+        } else {
+            Next::Change
+        })
     }
 }
 
-/// Writes the wanted files of a folder. If some cannot be downloaded, it goes on and returns the first error.
+/// Writes the wanted files of a folder. If a file fails, it goes on with the next files and returns the first error at
+/// the end.
 async fn write_folder(replication: &Replication, folder: FolderId) -> Result<()> {
     let mut wanted = replication.stores().in_place.files_in(folder);
     wanted.retain(|file| file.mark() == Mark::Wanted);
     wanted.sort_by(|a, b| a.path.cmp(&b.path));
-    let mut passing = Vec::new();
+    let mut temporary = Vec::new();
     let mut bytes = 0;
     let mut failures = Vec::new();
-    let mut in_a_row = 0;
+    let mut failures_in_a_row = 0;
     for file in wanted {
-        if in_a_row >= FAILURES_MAX || !replication.may_record() {
+        if failures_in_a_row >= FAILURES_MAX || !replication.may_record() {
             break;
         }
         let was_held = replication.stores().originals.holds(&file.id);
         match write_file(replication, &file).await {
+            // The folder's disk is not connected.
             Ok(false) => break,
-            Ok(true) if was_held => in_a_row = 0,
+            // A copy that the library had before is not temporary, so it stays.
+            Ok(true) if was_held => failures_in_a_row = 0,
             Ok(true) => {
-                in_a_row = 0;
+                failures_in_a_row = 0;
                 bytes += file.state().size;
-                passing.push(file.id);
+                temporary.push(file.id);
             }
             Err(error) => {
-                in_a_row += 1;
+                failures_in_a_row += 1;
                 failures.push(error);
             }
         }
-        if passing.len() >= BATCH.0 || bytes >= BATCH.1 {
+        if temporary.len() >= BATCH_FILES || bytes >= BATCH_BYTES {
             bytes = 0;
-            drop_copies(replication, std::mem::take(&mut passing)).await?;
+            drop_copies(replication, std::mem::take(&mut temporary)).await?;
         }
     }
-    drop_copies(replication, passing).await?;
+    drop_copies(replication, temporary).await?;
     failures.into_iter().next().map_or(Ok(()), Err)
 }
 
-/// The record of a file that may be written into a folder, which anybody can read. That leaves out hidden and trashed
-/// photos, and archives that may hold hidden ones. `view` must not show hidden photos.
+/// The record of a file, if the file may be written into a folder. Anybody can read a folder, so the result is `None`
+/// for hidden, trashed and purged photos, and for archives that may contain hidden photos. `view` must not show hidden
+/// photos.
 ///
 /// # Errors
 /// The catalogue cannot be read.
@@ -144,7 +168,8 @@ pub fn for_any_folder(view: &View, id: &FileHash) -> Result<Option<PhotoFile>> {
     }
 }
 
-/// Returns false if the folder is not here.
+/// Downloads one wanted file and writes it into its folder, or gives it up if it may not be written there. Returns
+/// false if the folder is not here.
 async fn write_file(replication: &Replication, file: &ListedFile) -> Result<bool> {
     let in_place = replication.stores().in_place.clone();
     let folder = file.folder();
@@ -152,13 +177,13 @@ async fn write_file(replication: &Replication, file: &ListedFile) -> Result<bool
     if !replication.tasks().blocking(is_here.clone()).await? {
         return Ok(false);
     }
-    // The photo may have been hidden or trashed since the answer.
+    // The photo may have been hidden or trashed since the person asked for the folder.
     let id = file.id;
     let shown = replication.showing_hidden(false);
     let photo = shown.read(move |view| for_any_folder(view, &id)).await?;
-    let (here, file) = (replication.clone(), file.clone());
+    let (handle, file) = (replication.clone(), file.clone());
     let Some(photo) = photo else {
-        let give_up = move || here.stores().in_place.mark(&[file], Mark::Deleted);
+        let give_up = move || handle.stores().in_place.mark(&[file], Mark::Deleted);
         return replication.tasks().blocking(give_up).await.map(|()| true);
     };
     fetch(replication, &photo, Priority::Background).await?;
@@ -167,17 +192,19 @@ async fn write_file(replication: &Replication, file: &ListedFile) -> Result<bool
         if !is_here()? {
             return Ok(false);
         }
-        let source = here.stores().originals.path(&file.id);
+        let source = handle.stores().originals.path(&file.id);
         let written = write_copy(&source, &file).doing("write", &file.path)?;
         let Some(written) = written else {
-            here.copies().suspects.here(file.id);
+            // The written file had the wrong hash, so the library's copy may be damaged.
+            handle.copies().suspects.here(file.id);
             return Err(LibraryError::io(
                 "read",
                 &source,
                 io::ErrorKind::InvalidData.into(),
             ));
         };
-        here.stores()
+        handle
+            .stores()
             .in_place
             .note_written(&file, &written)
             .map(|()| true)
@@ -185,8 +212,8 @@ async fn write_file(replication: &Replication, file: &ListedFile) -> Result<bool
     replication.tasks().blocking(write).await
 }
 
-/// Copies an original to the path of a file, or beside it if another file is there. `None` if the copy has the wrong
-/// hash. It blocks.
+/// Copies an original to the path of `file`, or to a numbered name beside it if another file is there. Returns `None`,
+/// and leaves no file, if the copy has the wrong hash. It blocks.
 fn write_copy(source: &Path, file: &ListedFile) -> io::Result<Option<FileInPlace>> {
     let intact = |path: &Path| {
         let read = Hashed::read(path, 0, &Cancel::new()).ok()?;
@@ -197,7 +224,7 @@ fn write_copy(source: &Path, file: &ListedFile) -> io::Result<Option<FileInPlace
         if path.symlink_metadata().is_err() {
             break;
         }
-        // An earlier attempt may have ended just before it was noted.
+        // An earlier attempt may have written the file and been interrupted before it recorded that.
         if let Some(written) = intact(&path) {
             return Ok(Some(written));
         }
@@ -205,23 +232,24 @@ fn write_copy(source: &Path, file: &ListedFile) -> io::Result<Option<FileInPlace
     }
     let directory = path.parent().ok_or(io::ErrorKind::InvalidInput)?;
     fs::create_dir_all(directory)?;
-    let mut part = files::temporary(directory, ".kinfolio-", ".part")?;
-    io::copy(&mut File::open(source)?, &mut part)?;
+    let mut temporary_file = files::temporary(directory, ".kinfolio-", ".part")?;
+    io::copy(&mut File::open(source)?, &mut temporary_file)?;
     if let Ok(ns @ 1..) = u64::try_from(file.state().modified_ns) {
         // Some shares refuse this, and the photo has its date anyway.
-        let _ = part
+        let _ = temporary_file
             .as_file()
             .set_modified(UNIX_EPOCH + Duration::from_nanos(ns));
     }
-    files::sync(part.as_file())?;
-    platform::drop_cached(part.as_file());
-    let part = part.into_temp_path();
-    if intact(&part).is_none() {
+    files::sync(temporary_file.as_file())?;
+    // The check below should read from the disk, and not from the system's cache.
+    platform::drop_cached(temporary_file.as_file());
+    let temporary_file = temporary_file.into_temp_path();
+    if intact(&temporary_file).is_none() {
         return Ok(None);
     }
     // A disk with exFAT has no access rights.
-    let _ = platform::inherit_access(&part, directory);
-    files::keep(part, &path)?;
+    let _ = platform::inherit_access(&temporary_file, directory);
+    files::keep(temporary_file, &path)?;
     platform::sync_folder(directory)?;
     let state = FileState::of(&path.metadata()?);
     Ok(Some(FileInPlace { path, state }))
@@ -235,8 +263,8 @@ fn numbered(path: &Path, number: u32) -> PathBuf {
     numbered.with_added_extension(path.extension().unwrap_or_default())
 }
 
-/// The files of a folder whose originals the library has too, and could do without: a backup on another disk has them.
-/// It blocks.
+/// The files of a folder whose copies the library could do without, because a backup on another disk has them too. Each
+/// original is listed once. It blocks.
 ///
 /// # Errors
 /// The catalogue cannot be read.
@@ -246,15 +274,16 @@ pub fn with_spare_copies(
     folder: FolderId,
 ) -> Result<Vec<ListedFile>> {
     let stores = replication.stores();
-    let places = CopyHolders::of(replication);
-    let folders = FoldersInPlace::of(&places, view)?;
+    let holders = CopyHolders::of(replication);
+    let folders = FoldersInPlace::of(&holders, view)?;
+    // Starting with the originals that the ledger already has in place leaves those out too.
     let mut seen = HashSet::<_>::from_iter(view.in_place(replication.device())?);
     let mut spare = Vec::new();
     for file in stores.in_place.files_in(folder) {
         if file.mark() == Mark::Listed
             && seen.insert(file.id)
             && stores.originals.holds(&file.id)
-            && folders.is_backed_up_in(folder, &places, &places.copies(view, &file.id)?)
+            && folders.is_backed_up_in(folder, &holders, &holders.copies(view, &file.id)?)
         {
             spare.push(file);
         }
@@ -262,11 +291,11 @@ pub fn with_spare_copies(
     Ok(spare)
 }
 
-/// Begins to delete the library's copies of the files in a folder. Each goes only after its file in place and its copy
-/// in the backup were checked just now.
+/// Starts a job that deletes the library's copies of the files in a folder, unless that job is running. [`progress`]
+/// shows its result.
 pub fn free_room(replication: &Replication, folder: FolderId) {
     let mut is_running = false;
-    note(replication, folder, |progress| {
+    update_progress(replication, folder, |progress| {
         is_running = progress.is_freeing;
         if !is_running {
             *progress = Progress {
@@ -278,10 +307,10 @@ pub fn free_room(replication: &Replication, folder: FolderId) {
     if is_running {
         return;
     }
-    let here = replication.clone();
+    let handle = replication.clone();
     let work = async move {
-        let freed = free(&here, folder).await;
-        note(&here, folder, |progress| {
+        let freed = free_copies(&handle, folder).await;
+        update_progress(&handle, folder, |progress| {
             progress.is_freeing = false;
             progress.trouble = freed.as_ref().err().map(Trouble::from);
         });
@@ -294,16 +323,18 @@ pub fn free_room(replication: &Replication, folder: FolderId) {
     tasks.spawn(tasks.spawn_bulk(work));
 }
 
-async fn free(replication: &Replication, folder: FolderId) -> Result<()> {
-    let here = replication.clone();
+/// The job of [`free_room`].
+async fn free_copies(replication: &Replication, folder: FolderId) -> Result<()> {
+    let handle = replication.clone();
     let spare = replication
-        .read(move |view| with_spare_copies(&here, view, folder))
+        .read(move |view| with_spare_copies(&handle, view, folder))
         .await?;
-    for files in spare.chunks(BATCH.0) {
+    for files in spare.chunks(BATCH_FILES) {
         let mut checked = Vec::new();
         for file in files {
-            let (in_place, own) = (replication.stores().in_place.clone(), file.clone());
-            // With the time 0, a cloud has to send the whole original, and not only its length.
+            let (in_place, owned) = (replication.stores().in_place.clone(), file.clone());
+            // A verification time of 0 makes the backup hash the whole original. Otherwise a cloud would only be asked
+            // for its length.
             if replication
                 .backup
                 .holds_now(file.id, file.state().size, 0)
@@ -311,52 +342,54 @@ async fn free(replication: &Replication, folder: FolderId) -> Result<()> {
                 .is_some()
                 && replication
                     .tasks()
-                    .blocking(move || in_place.is_intact(&own))
+                    .blocking(move || in_place.is_intact(&owned))
                     .await?
             {
                 checked.push(file.id);
             }
         }
-        // Only now is it certain where the backup is, because it was just opened.
-        let here = replication.clone();
+        // The backup was just opened, so only now is it certain which disk it is on. The copies are judged again.
+        let handle = replication.clone();
         let still_spare = replication.read(move |view| {
-            let places = CopyHolders::of(&here);
-            let folders = FoldersInPlace::of(&places, view)?;
+            let holders = CopyHolders::of(&handle);
+            let folders = FoldersInPlace::of(&holders, view)?;
             let mut spare = Vec::new();
             for id in checked {
                 spare.extend(
                     folders
-                        .is_backed_up_in(folder, &places, &places.copies(view, &id)?)
+                        .is_backed_up_in(folder, &holders, &holders.copies(view, &id)?)
                         .then_some(id),
                 );
             }
             Ok(spare)
         });
         let dropped = drop_copies(replication, still_spare.await?).await?;
-        note(replication, folder, |progress| progress.freed += dropped);
+        update_progress(replication, folder, |progress| progress.freed += dropped);
     }
     Ok(())
 }
 
-/// Records that originals are in place, and then deletes the library's copies. Returns how many have gone.
+/// Records that these originals are in place, and then deletes the library's copies. Returns how many were deleted. The
+/// record comes first, so that after a crash the ledger never lists a copy that is gone.
 async fn drop_copies(replication: &Replication, mut ids: Vec<FileHash>) -> Result<u64> {
     let _held = replication.state.copies_lock.lock().await;
     let stores = replication.stores();
-    // One that somebody is downloading or reading stays.
+    // An original that another task has claimed, for example to download it, stays.
     ids.retain(|id| stores.originals.holds(id) && stores.claims.take(*id));
     if ids.is_empty() {
         return Ok(0);
     }
-    let (here, own) = (replication.clone(), ids.clone());
+    let (handle, owned) = (replication.clone(), ids.clone());
     let delete = move || {
         let mut dropped = 0;
-        for id in own {
-            // If its file has changed in this moment, the copy stays and is recorded again.
-            if here.stores().in_place.unchanged(&id).is_some() {
-                here.stores()
+        for id in owned {
+            // If the file in place has changed at the last moment, the copy stays and is recorded again later.
+            if handle.stores().in_place.unchanged(&id).is_some() {
+                handle
+                    .stores()
                     .originals
                     .remove(&id)
-                    .map_err(|error| here.original_error(error))?;
+                    .map_err(|error| handle.original_error(error))?;
                 dropped += 1;
             }
         }

@@ -1,8 +1,10 @@
-//! Downloads an original from the first source that answers. If the download breaks off, it
-//! continues from the next source.
+//! Streams the bytes of one original from whichever source can send them: another device, the backup, or the backup
+//! from which this device was restored. `original.rs` stores the stream, and the bytes are used only after it has
+//! checked their hash.
 //!
-//! The most promising source is asked first and gets a head start. A source that hangs does not
-//! delay the download for long.
+//! The most promising source is asked first. If it has not answered after [`HEAD_START`], the next source is asked too,
+//! and the first to answer wins. So a PC that has just gone to sleep delays a photo by seconds only. If a source breaks
+//! off, the download continues from another source at the same offset.
 
 use std::collections::VecDeque;
 use std::io;
@@ -26,11 +28,11 @@ use crate::Replication;
 /// How long a source may take to answer before the next one is asked as well.
 const HEAD_START: Duration = Duration::from_secs(2);
 
-/// Timeout for the first piece after the last source was asked. A sleeping disk wakes up faster
-/// than this.
+/// How long to wait for a backup's answer once all sources were asked. A sleeping disk wakes up faster than this.
 const ANSWER_TIME_MAX: Duration = Duration::from_secs(5);
 
-/// If the network turns out to be fast, a rest of this size is asked for again, to get a larger window.
+/// If the network turns out to be fast and at least this many bytes remain, the request is sent again to get a larger
+/// flow-control window.
 const ASK_AGAIN_BYTES_MIN: u64 = 1 << 20;
 
 /// A source that may hold an original.
@@ -46,12 +48,12 @@ pub(crate) enum Source {
 pub(crate) fn sources(replication: &Replication, photo: &PhotoFile) -> Vec<Source> {
     let devices = within_reach(replication, Some(photo.added_by)).into_iter();
     let origin = replication.copies().known_backup.origin_address();
-    let is_another =
+    let origin_is_other_backup =
         origin.is_some() && origin != replication.copies().known_backup.address().as_deref();
     devices
         .map(Source::Device)
         .chain([Source::Backup])
-        .chain(is_another.then_some(Source::Origin))
+        .chain(origin_is_other_backup.then_some(Source::Origin))
         .collect()
 }
 
@@ -66,41 +68,43 @@ pub(crate) struct Incoming {
     id: FileHash,
     size: u64,
     added_by: DeviceId,
-    /// Number of bytes received.
+    /// The position of the next byte in the original.
     offset: u64,
     /// The sources that can still be asked.
     sources: VecDeque<Source>,
-    givers: Givers,
-    /// The source that is sending, and the offset at which it began.
+    senders: Senders,
+    /// The current stream, its source, and the offset at which it began.
     open: Option<(Pieces, Source, u64)>,
-    /// The priority with which it was asked.
+    /// The priority with which the current source was asked.
     priority: Priority,
-    /// Whether the network was not known to be fast when it was asked. The connection then has a small window.
+    /// Whether the network was not known to be fast when the current source was asked. The connection then has a small
+    /// window.
     has_begun_slowly: bool,
-    /// Cancelled once the download is urgent.
+    /// Is cancelled when somebody begins to wait for the original. The download then continues as urgent.
     background: CancellationToken,
-    /// The last error.
+    /// The text of the last failure, which the stream reports if no source is left.
     failure: Option<String>,
 }
 
-/// The sources that the bytes came from.
+/// The sources that have sent bytes. If the hash turns out to be wrong, one of them has a damaged copy.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Givers(Arc<Mutex<Vec<Source>>>);
+pub(crate) struct Senders(Arc<Mutex<Vec<Source>>>);
 
-impl Givers {
+impl Senders {
     pub(crate) fn all(&self) -> Vec<Source> {
         self.0.lock().clone()
     }
 
     fn add(&self, source: Source) {
-        let mut givers = self.0.lock();
-        if !givers.contains(&source) {
-            givers.push(source);
+        let mut senders = self.0.lock();
+        if !senders.contains(&source) {
+            senders.push(source);
         }
     }
 }
 
 impl Incoming {
+    /// Prepares a download from `offset` on. No source is asked before [`Incoming::connect`].
     pub(crate) fn new(
         replication: &Replication,
         photo: &PhotoFile,
@@ -108,6 +112,10 @@ impl Incoming {
         offset: u64,
         background: CancellationToken,
     ) -> Self {
+        debug_assert!(
+            offset <= photo.size,
+            "a download starts within the original"
+        );
         Self {
             replication: replication.clone(),
             id: photo.id,
@@ -118,52 +126,59 @@ impl Incoming {
             has_begun_slowly: false,
             background,
             sources: sources.into(),
-            givers: Givers::default(),
+            senders: Senders::default(),
             open: None,
             failure: None,
         }
     }
 
     /// The sources of the bytes. The list is updated during the download.
-    pub(crate) fn givers(&self) -> Givers {
-        self.givers.clone()
+    pub(crate) fn senders(&self) -> Senders {
+        self.senders.clone()
     }
 
-    /// Opens the original at the first remaining source that answers.
-    pub(crate) async fn find(&mut self) -> Result<()> {
+    /// Opens the original at the first remaining source that answers. If none has it, the error is that of a backup
+    /// that has failed, or else `OriginalMissing`.
+    pub(crate) async fn connect(&mut self) -> Result<()> {
         if self.background.is_cancelled() {
             self.priority = Priority::Urgent;
         }
         self.has_begun_slowly = !self.replication.node().traffic().is_download_fast();
-        let mut asked = FuturesUnordered::new();
-        let mut under_way = Vec::new();
-        let mut trouble = None;
+        let mut requests = FuturesUnordered::new();
+        let mut awaited_sources = Vec::new();
+        let mut backup_error = None;
         loop {
-            if asked.is_empty() && self.sources.is_empty() {
-                return Err(trouble.unwrap_or_else(|| self.missing()));
+            if requests.is_empty() && self.sources.is_empty() {
+                return Err(backup_error.unwrap_or_else(|| self.missing_error()));
             }
-            let timeout = match (asked.is_empty(), self.sources.is_empty()) {
+            let timeout = match (requests.is_empty(), self.sources.is_empty()) {
+                // No request is running, so the next source is asked at once.
                 (true, _) => Duration::ZERO,
                 (false, false) => HEAD_START,
-                // Connecting takes several round trips, which can each take seconds.
-                (false, true) if under_way.iter().any(|one| matches!(one, Source::Device(_))) => {
+                // Connecting to a device takes several round trips, which can each take seconds.
+                (false, true)
+                    if awaited_sources
+                        .iter()
+                        .any(|source| matches!(source, Source::Device(_))) =>
+                {
                     PIECE_TIME_MAX
                 }
                 (false, true) => ANSWER_TIME_MAX,
             };
-            let answered = tokio::time::timeout(timeout, asked.next()).await;
+            let answered = tokio::time::timeout(timeout, requests.next()).await;
             let Some((source, answer)) = answered.ok().flatten() else {
                 let Some(next) = self.sources.pop_front() else {
                     self.failure = Some("no source answered in time".to_owned());
-                    return Err(trouble.unwrap_or_else(|| self.missing()));
+                    return Err(backup_error.unwrap_or_else(|| self.missing_error()));
                 };
-                under_way.push(next);
-                asked.push(self.ask(next));
+                awaited_sources.push(next);
+                requests.push(self.ask(next));
                 continue;
             };
-            under_way.retain(|one| *one != source);
+            awaited_sources.retain(|other| *other != source);
             match answer {
                 Ok(Some(pieces)) => {
+                    // The node already counts and limits the traffic from a device. That from a backup is added here.
                     let pieces = match source {
                         Source::Device(_) => pieces,
                         _ => self
@@ -173,17 +188,19 @@ impl Incoming {
                             .download(pieces, self.priority),
                     };
                     self.open = Some((pieces, source, self.offset));
-                    self.givers.add(source);
+                    self.senders.add(source);
                     // Sources that were only slower may be asked again if this one breaks off.
-                    self.sources.extend(under_way);
+                    self.sources.extend(awaited_sources);
                     return Ok(());
                 }
                 Ok(None) => {}
                 Err(error) => {
                     tracing::warn!(id = %self.id, ?source, %error, "an original cannot be downloaded");
                     self.failure = Some(error.to_string());
+                    // A backup's error, such as expired credentials, tells the user more than "the original is
+                    // missing".
                     if let Source::Backup | Source::Origin = source {
-                        trouble = Some(error);
+                        backup_error = Some(error);
                     }
                 }
             }
@@ -210,23 +227,25 @@ impl Incoming {
         asking.boxed()
     }
 
-    fn missing(&self) -> LibraryError {
+    /// The error for an original that no source has sent. It names the devices and disks that may still hold it.
+    fn missing_error(&self) -> LibraryError {
         let members = self.replication.node().status().members;
-        let added_by = members.into_iter().find(|one| one.id == self.added_by);
-        let link = &*self.replication.copies().known_backup;
-        let origin = || link.origin_address().map(str::to_owned);
+        let added_by = members
+            .into_iter()
+            .find(|member| member.id == self.added_by);
+        let known_backup = &*self.replication.copies().known_backup;
+        let origin = || known_backup.origin_address().map(str::to_owned);
         LibraryError::OriginalMissing {
             id: self.id,
-            added_by: added_by.map(|one| one.name),
+            added_by: added_by.map(|member| member.name),
             away: out_of_reach(&self.replication),
-            backup: link.address().or_else(origin),
-            disk: self.on_disk().map(String::into_boxed_str),
+            backup: known_backup.address().or_else(origin),
+            disk: self.absent_backup_disk().map(String::into_boxed_str),
         }
     }
 
-    /// The name of a backup disk that holds the original, but is neither connected nor among the
-    /// sources.
-    fn on_disk(&self) -> Option<String> {
+    /// The name of a backup disk that holds the original, but is neither connected nor among the sources.
+    fn absent_backup_disk(&self) -> Option<String> {
         let stored = self
             .replication
             .projection()
@@ -234,8 +253,8 @@ impl Incoming {
             .snapshot()
             .ok()?
             .stored(&self.id);
-        let here = self.replication.copies().known_backup.connected_name();
-        let asked = here.or_else(|| {
+        let connected_name = self.replication.copies().known_backup.connected_name();
+        let asked_name = connected_name.or_else(|| {
             self.replication
                 .copies()
                 .known_backup
@@ -243,7 +262,7 @@ impl Incoming {
                 .map(str::to_owned)
         });
         let mut names = stored.ok()?.into_iter().map(|(name, _)| name);
-        names.find(|name| name.starts_with("file:") && Some(name) != asked.as_ref())
+        names.find(|name| name.starts_with("file:") && Some(name) != asked_name.as_ref())
     }
 
     /// Streams all bytes. Continues from the next source if one breaks off.
@@ -254,10 +273,11 @@ impl Incoming {
         })
     }
 
+    /// The next piece, or `None` after the last byte.
     async fn next(&mut self) -> io::Result<Option<Bytes>> {
         loop {
             let Some((open, source, began_at)) = &mut self.open else {
-                if self.find().await.is_err() {
+                if self.connect().await.is_err() {
                     let failure = self.failure.take();
                     let failure = failure.unwrap_or_else(|| "the download broke off".to_owned());
                     return Err(io::Error::other(failure));
@@ -266,6 +286,7 @@ impl Incoming {
             };
             let traffic = self.replication.node().traffic();
             let is_background = self.priority == Priority::Background;
+            // The network has turned out to be fast, so ask the same device again with a larger window.
             if is_background
                 && self.has_begun_slowly
                 && matches!(source, Source::Device(_))
@@ -279,6 +300,7 @@ impl Incoming {
             }
             let next = tokio::select! {
                 biased;
+                // Somebody waits for the original now, so ask the same source again with urgent priority.
                 () = self.background.cancelled(), if is_background && self.offset < self.size => {
                     self.sources.push_front(*source);
                     self.open = None;
@@ -307,7 +329,7 @@ impl Incoming {
                 Ok(Some(Err(error))) => self.failure = Some(error.to_string()),
                 Err(_) => self.failure = Some("the source stopped sending".to_owned()),
             }
-            // A weak network breaks connections, so a device is asked again as long as that brings more.
+            // A weak network breaks connections, so a device is asked again as long as each attempt brings more bytes.
             if matches!(source, Source::Device(_)) && self.offset > *began_at {
                 self.sources.push_back(*source);
             }
@@ -316,6 +338,7 @@ impl Incoming {
     }
 }
 
+/// Requests an original from a device. A copy of another length is an error.
 async fn ask_device(
     node: &Node,
     device: DeviceId,

@@ -1,10 +1,14 @@
-//! Downloads an original that is missing here, from any reachable device that holds it or from the
-//! backup.
+//! Downloads an original into the library, from any reachable device that holds it or from the backup. `incoming.rs`
+//! supplies the bytes, and this module stores and verifies them.
 //!
-//! The bytes are hashed as they arrive, and stored only if the hash matches the original's id.
+//! An original is stored only if its hash matches its id. If a source has sent wrong bytes, it is asked to check its
+//! copy and the other sources are tried, so one PC's rotten file does not spread through the household.
 //!
-//! A download that was interrupted continues where it stopped. If the result has the wrong hash, it starts again. A
-//! file above 32 MiB that someone opens starts from its beginning.
+//! Only one task at a time downloads an original, and holds its [`Claim`]. Another task that needs the same original
+//! waits for that claim. If a person is waiting, the running download becomes urgent.
+//!
+//! An interrupted download continues where it stopped, and starts again if the result has the wrong hash. Only
+//! [`stream`] always starts at the first byte, because its reader needs that.
 
 use std::io;
 
@@ -26,21 +30,20 @@ use crate::Replication;
 use crate::error::RepairError;
 use crate::incoming::{Incoming, Source, sources};
 
-/// Pieces buffered for a reader that is slower than the network.
+/// How many pieces are buffered for a reader that is slower than the network.
 const PIECES_AHEAD: usize = 16;
 
 /// Downloads the original of `photo` if it is missing here.
 ///
 /// # Errors
-/// [`LibraryError::OriginalMissing`] if no reachable device has a good copy; or it cannot be
-/// stored.
+/// [`LibraryError::OriginalMissing`] if no reachable device has a good copy; or it cannot be stored.
 pub(crate) async fn fetch(
     replication: &Replication,
     photo: &PhotoFile,
     priority: Priority,
 ) -> Result<()> {
     match claim(replication, photo.id, false, priority).await? {
-        Some(claim) => fetch_as(&claim, photo).await,
+        Some(claim) => download_claimed(&claim, photo).await,
         None => Ok(()),
     }
 }
@@ -51,16 +54,18 @@ pub(crate) async fn fetch(
 /// Same as [`fetch`].
 pub(crate) async fn replace(replication: &Replication, photo: &PhotoFile) -> Result<()> {
     match claim(replication, photo.id, true, Priority::Urgent).await? {
-        Some(claim) => fetch_as(&claim, photo).await,
+        Some(claim) => download_claimed(&claim, photo).await,
         None => Ok(()),
     }
 }
 
-async fn fetch_as(claim: &Claim, photo: &PhotoFile) -> Result<()> {
+/// Downloads and stores a claimed original. Tries the sources until one has sent the right bytes or none is left.
+async fn download_claimed(claim: &Claim, photo: &PhotoFile) -> Result<()> {
     let replication = &claim.replication;
     let mut sources = sources(replication, photo);
     let mut damaged = None;
     loop {
+        // At least the last byte is requested, even if an earlier attempt has left all bytes.
         let offset = replication
             .stores()
             .originals
@@ -73,22 +78,23 @@ async fn fetch_as(claim: &Claim, photo: &PhotoFile) -> Result<()> {
             offset,
             claim.background.clone(),
         );
-        match (incoming.find().await, damaged.take()) {
+        match (incoming.connect().await, damaged.take()) {
             (Ok(()), _) => {}
-            // A source has the original, but its copy is damaged.
+            // No other source has the original, so report the damaged copy from the previous attempt.
             (Err(_), Some(error)) => return Err(error),
-            (Err(error), None) => return Err(explained(replication, photo.id, error).await),
+            (Err(error), None) => return Err(explain_missing(replication, photo.id, error).await),
         }
-        let givers = incoming.givers();
+        let senders = incoming.senders();
         match store(replication, photo.id, offset, incoming.pieces()).await {
-            // The earlier part may have been wrong. It is deleted now.
+            // The bytes of an earlier attempt may have been the wrong ones. They are deleted now, so start again
+            // without blaming the source.
             Err(LibraryError::Blob(OriginalError::Mismatch { .. })) if offset > 0 => {}
             // One of the sources holds other bytes under this id.
             Err(LibraryError::Blob(OriginalError::Mismatch { .. })) => {
-                let givers = givers.all();
-                tracing::warn!(id = %photo.id, ?givers, "a downloaded original does not match its id");
-                request_check(replication, photo.id, &givers);
-                sources.retain(|source| !givers.contains(source));
+                let senders = senders.all();
+                tracing::warn!(id = %photo.id, givers = ?senders, "a downloaded original does not match its id");
+                request_check(replication, photo.id, &senders);
+                sources.retain(|source| !senders.contains(source));
                 damaged = Some(LibraryError::NotFetched {
                     id: photo.id,
                     reason: "the downloaded copy is damaged".to_owned(),
@@ -100,16 +106,16 @@ async fn fetch_as(claim: &Claim, photo: &PhotoFile) -> Result<()> {
 }
 
 /// Asks the sources of a damaged original to check their copies.
-fn request_check(replication: &Replication, id: FileHash, givers: &[Source]) {
-    for giver in givers {
-        match *giver {
+fn request_check(replication: &Replication, id: FileHash, senders: &[Source]) {
+    for sender in senders {
+        match *sender {
             Source::Backup => replication.copies().suspects.backup(id),
-            // The household does not rely on this backup.
+            // The household does not rely on this backup, so there is no record to correct.
             Source::Origin => {}
             Source::Device(device) => {
-                let here = replication.clone();
+                let handle = replication.clone();
                 replication.tasks().spawn(activity::track("download", async move {
-                    let asked = here.node().inspect(device, &[id.0]).await;
+                    let asked = handle.node().inspect(device, &[id.0]).await;
                     let answered = match asked {
                         Ok(mut answers) => answers.next().await.transpose().map(drop),
                         Err(error) => Err(error),
@@ -123,8 +129,8 @@ fn request_check(replication: &Replication, id: FileHash, givers: &[Source]) {
     }
 }
 
-/// Streams the original of `photo` while it is downloaded and stored. The last bytes are held back
-/// until the hash is verified.
+/// Streams the original of `photo` while it is downloaded and stored. The last bytes are held back until the hash is
+/// verified.
 ///
 /// # Errors
 /// [`LibraryError::OriginalMissing`] if no reachable device holds it.
@@ -148,11 +154,11 @@ pub(crate) async fn stream(
         0,
         claim.background.clone(),
     );
-    if let Err(error) = incoming.find().await {
-        return Err(explained(replication, photo.id, error).await);
+    if let Err(error) = incoming.connect().await {
+        return Err(explain_missing(replication, photo.id, error).await);
     }
-    let (tap, pieces) = mpsc::channel(PIECES_AHEAD);
-    let here = replication.clone();
+    let (to_reader, pieces) = mpsc::channel(PIECES_AHEAD);
+    let handle = replication.clone();
     let id = photo.id;
     replication
         .tasks()
@@ -160,21 +166,22 @@ pub(crate) async fn stream(
             let _claim = claim;
             let mut last = None;
             let source = incoming.pieces();
-            let tapped = source.then(|piece| {
-                let before = match &piece {
+            // The reader stays one piece behind the store, and gets the last piece only after the hash is verified.
+            let forwarded = source.then(|piece| {
+                let previous = match &piece {
                     Ok(piece) => last.replace(piece.clone()),
                     Err(_) => None,
                 };
-                let tap = tap.clone();
+                let to_reader = to_reader.clone();
                 async move {
-                    if let Some(before) = before {
+                    if let Some(previous) = previous {
                         // The download continues even if the reader is gone.
-                        let _ = tap.send(Ok(before)).await;
+                        let _ = to_reader.send(Ok(previous)).await;
                     }
                     piece
                 }
             });
-            let stored = store(&here, id, 0, tapped).await;
+            let stored = store(&handle, id, 0, forwarded).await;
             let end = match stored {
                 Ok(()) => last.map(Ok),
                 Err(error) => {
@@ -183,43 +190,49 @@ pub(crate) async fn stream(
                 }
             };
             if let Some(end) = end {
-                let _ = tap.send(end).await;
+                let _ = to_reader.send(end).await;
             }
         }));
     Ok(ReceiverStream::new(pieces).boxed())
 }
 
-/// Held while an original is being downloaded.
+/// The exclusive right to download one original. Dropping it wakes the tasks that wait for the original.
 struct Claim {
     replication: Replication,
     id: FileHash,
-    /// Cancelled once the download is urgent.
+    /// Is cancelled when somebody begins to wait for the original, which makes the download urgent.
     background: CancellationToken,
 }
 
 impl Drop for Claim {
     fn drop(&mut self) {
-        self.replication.state.in_background.lock().remove(&self.id);
+        self.replication
+            .state
+            .running_downloads
+            .lock()
+            .remove(&self.id);
         self.replication.stores().claims.release([self.id]);
     }
 }
 
-/// Claims the download of an original. `None` if the original is here, perhaps because another task
-/// has just downloaded it or because its file has moved, unless it must be downloaded `again`.
+/// Waits until no other task has claimed the original, and claims it. Returns `None` if no download is needed: the
+/// library has the original, perhaps from that other task, or it was found in a folder in place. If `is_damaged` is
+/// set, the library's copy does not count, and a file in place is doubted.
 async fn claim(
     replication: &Replication,
     id: FileHash,
-    again: bool,
+    is_damaged: bool,
     priority: Priority,
 ) -> Result<Option<Claim>> {
     loop {
         let taken = {
-            let mut running = replication.state.in_background.lock();
+            let mut running = replication.state.running_downloads.lock();
             let taken = replication
                 .stores()
                 .claims
                 .take(id)
                 .then(|| running.entry(id).or_default().clone());
+            // This applies to the download of another task as well as to the one claimed just now.
             if priority == Priority::Urgent
                 && let Some(background) = running.get(&id)
             {
@@ -234,9 +247,9 @@ async fn claim(
                 background,
             };
             let is_here = if replication.stores().originals.holds(&id) {
-                !again
+                !is_damaged
             } else {
-                find_in_place(replication, id, again).await? == Some(Presence::Here)
+                find_in_place(replication, id, is_damaged).await? == Some(Presence::Here)
             };
             return Ok((!is_here).then_some(claim));
         }
@@ -244,7 +257,8 @@ async fn claim(
     }
 }
 
-/// Looks for the file of an original, if it was left in place. `is_wrong`: it was read and had another content.
+/// Looks for the file of an original that was left in a folder in place. `None` if it was not left in place. `is_wrong`
+/// says that the file was just read and had other content.
 pub(crate) async fn find_in_place(
     replication: &Replication,
     id: FileHash,
@@ -253,29 +267,36 @@ pub(crate) async fn find_in_place(
     if !replication.stores().in_place.contains(&id) {
         return Ok(None);
     }
-    let here = replication.clone();
+    let handle = replication.clone();
     let find = move || {
         if is_wrong {
-            here.stores().in_place.distrust(id)?;
+            handle.stores().in_place.distrust(id)?;
         }
-        here.stores().in_place.find(id)
+        handle.stores().in_place.find(id)
     };
     replication.tasks().blocking(find).await
 }
 
-/// Says what has become of a file in place, if the error is that there is no copy of it.
-async fn explained(replication: &Replication, id: FileHash, error: LibraryError) -> LibraryError {
+/// Replaces `OriginalMissing` with a more helpful error if the original was left in place, such as "connect its disk".
+/// Other errors pass unchanged.
+async fn explain_missing(
+    replication: &Replication,
+    id: FileHash,
+    error: LibraryError,
+) -> LibraryError {
     let LibraryError::OriginalMissing { away, disk, .. } = &error else {
         return error;
     };
     match find_in_place(replication, id, false).await {
         Ok(Some(Presence::Away)) => RepairError::InPlaceAway { id }.into(),
         Ok(Some(Presence::Missing)) => RepairError::InPlaceMissing { id }.into(),
+        // The file is called gone only if no absent device or backup disk may still have a copy.
         Ok(Some(_)) if away.is_empty() && disk.is_none() => RepairError::InPlaceGone { id }.into(),
         _ => error,
     }
 }
 
+/// Writes `pieces` into the library from `offset` on, and verifies the hash of the whole original.
 async fn store(
     replication: &Replication,
     id: FileHash,
@@ -293,16 +314,17 @@ async fn store(
         other => replication.original_error(other),
     })?;
     if stored.repaired {
-        let here = replication.clone();
-        let renew = move || {
-            let root = here.layout().root();
-            let removed = here.stores().converted_videos.remove(&stored.id);
+        // A damaged original was replaced. The previews and the converted video may show the damage, so they are
+        // deleted and made again when they are needed.
+        let handle = replication.clone();
+        let remove_derived_files = move || {
+            let root = handle.layout().root();
+            let removed = handle.stores().converted_videos.remove(&stored.id);
             removed.doing("delete the video in", root)?;
-            // They may show the damage.
-            let removed = here.stores().previews.remove(&stored.id);
+            let removed = handle.stores().previews.remove(&stored.id);
             removed.map_err(|error| preview_error(root, error))
         };
-        replication.tasks().blocking(renew).await?;
+        replication.tasks().blocking(remove_derived_files).await?;
     }
     Ok(())
 }

@@ -1,5 +1,5 @@
-//! Gets a preview: generates it from the original if that is here, or else downloads it from a
-//! reachable device that has it or can generate it.
+//! Gets a photo's preview without downloading its original: from this device's store, by drawing it from the local
+//! original, from another device, or from the backup. `reading.rs` downloads the original if all of these fail.
 
 use bytes::Bytes;
 use kinfolio_catalog::FileHash;
@@ -15,6 +15,7 @@ const PREVIEW_BYTES_MAX: u64 = 8 << 20;
 
 /// The result of a request to other devices.
 enum Fetched {
+    /// A device has sent the preview, and it is stored here now.
     Here(Bytes),
     /// All devices answered, and none has a preview.
     NotThere,
@@ -22,11 +23,12 @@ enum Fetched {
     Failed,
 }
 
-/// Gets a photo's preview and stores it on this device. Asks the device `added_by` first.
+/// Gets a photo's preview and stores it on this device. If other devices are needed, `added_by` is asked first.
+///
 /// # Errors
 /// [`LibraryError::PhotoUnknown`]; [`LibraryError::NoPreview`] for files that cannot be displayed;
-/// [`LibraryError::OriginalMissing`] if no reachable device sends one and the original is not here;
-/// or it cannot be stored.
+/// [`LibraryError::OriginalMissing`] if no reachable device sends one and the original is not here; or it cannot be
+/// stored.
 pub(crate) async fn fetch(
     replication: &Replication,
     id: FileHash,
@@ -34,27 +36,30 @@ pub(crate) async fn fetch(
     added_by: Option<DeviceId>,
     priority: Priority,
 ) -> Result<Bytes> {
-    let made = make(replication, id, size).await;
-    let Err(LibraryError::OriginalMissing { .. }) = made else {
-        return made;
+    let local = load_or_draw(replication, id, size).await;
+    let Err(LibraryError::OriginalMissing { .. }) = local else {
+        return local;
     };
     if replication.stores().originals.can_read(&id) {
-        // The original is damaged.
+        // The original is here but was reported as missing for drawing, so it is damaged.
         replication.copies().suspects.here(id);
     }
     match fetch_from_devices(replication, id, size, added_by, priority).await? {
         Fetched::Here(jpeg) => Ok(jpeg),
-        _ if replication.backup.fetch_previews(id).await? => make(replication, id, size).await,
+        // The backup has the previews of photos that were stored while they were pending.
+        _ if replication.backup.fetch_previews(id).await? => {
+            load_or_draw(replication, id, size).await
+        }
         Fetched::NotThere => Err(LibraryError::NoPreview {
             id,
             reason: "no device has one".to_owned(),
         }),
-        Fetched::Failed => made,
+        Fetched::Failed => local,
     }
 }
 
-/// As [`fetch`] in the background, but a download comes first. The original often arrives before its previews, and
-/// drawing them again would take much longer.
+/// Like [`fetch`] with background priority, but it asks other devices even if the original is here. The original often
+/// arrives before its previews, and drawing them again would take much longer than the download.
 pub(crate) async fn download(
     replication: &Replication,
     id: FileHash,
@@ -75,25 +80,28 @@ pub(crate) async fn download(
 }
 
 /// The local preview, or one generated from the local original.
-async fn make(replication: &Replication, id: FileHash, size: PreviewSize) -> Result<Bytes> {
-    let here = replication.clone();
-    let make = move || {
-        let failed = |error| preview_error(here.layout().root(), error);
-        if let Some(jpeg) = here.stores().previews.get(&id, size).map_err(failed)? {
+async fn load_or_draw(replication: &Replication, id: FileHash, size: PreviewSize) -> Result<Bytes> {
+    let handle = replication.clone();
+    let load_or_draw = move || {
+        let failed = |error| preview_error(handle.layout().root(), error);
+        if let Some(jpeg) = handle.stores().previews.get(&id, size).map_err(failed)? {
             return Ok(jpeg);
         }
-        let photo = here.projection().view().photo(&id)?;
+        let photo = handle.projection().view().photo(&id)?;
         let photo = photo.ok_or(LibraryError::PhotoUnknown { id })?;
         let orientation = || photo.metadata.orientation;
-        let made = here
-            .stores()
-            .previews
-            .ensure(&id, size, &here.stores().originals, orientation);
-        made.map_err(failed)
+        let local =
+            handle
+                .stores()
+                .previews
+                .ensure(&id, size, &handle.stores().originals, orientation);
+        local.map_err(failed)
     };
-    replication.tasks().blocking(make).await
+    replication.tasks().blocking(load_or_draw).await
 }
 
+/// Asks the reachable devices in turn, and stores the first preview that arrives. If that preview does not pass the
+/// store's check, the result is `Failed`.
 async fn fetch_from_devices(
     replication: &Replication,
     id: FileHash,
@@ -106,7 +114,7 @@ async fn fetch_from_devices(
         PreviewSize::Large => FileKind::Preview1080,
     };
     let devices = within_reach(replication, added_by);
-    let mut asked = 0;
+    let mut devices_without_preview = 0;
     for &device in &devices {
         let opened = replication
             .node()
@@ -115,7 +123,7 @@ async fn fetch_from_devices(
         let jpeg = match opened {
             Ok(opened) => read_whole(opened, PREVIEW_BYTES_MAX).await,
             Err(FetchError::NotThere) => {
-                asked += 1;
+                devices_without_preview += 1;
                 continue;
             }
             Err(error) => {
@@ -127,11 +135,11 @@ async fn fetch_from_devices(
             tracing::warn!(%id, %device, "a device sent an invalid preview");
             continue;
         };
-        let here = replication.clone();
-        let kept = jpeg.clone();
+        let handle = replication.clone();
+        let received = jpeg.clone();
         let keep = move || {
-            let kept = here.stores().previews.keep(&id, size, &kept);
-            kept.map_err(|error| preview_error(here.layout().root(), error))
+            let is_accepted = handle.stores().previews.keep(&id, size, &received);
+            is_accepted.map_err(|error| preview_error(handle.layout().root(), error))
         };
         return Ok(if replication.tasks().blocking(keep).await? {
             Fetched::Here(jpeg)
@@ -139,7 +147,8 @@ async fn fetch_from_devices(
             Fetched::Failed
         });
     }
-    Ok(if asked == others(replication).count() {
+    // A device that is off may have the preview, so `NotThere` needs an answer from every other device.
+    Ok(if devices_without_preview == others(replication).count() {
         Fetched::NotThere
     } else {
         Fetched::Failed

@@ -1,4 +1,6 @@
-//! Reads originals and previews for people, from this device or from wherever they are.
+//! Gives originals and previews to the rest of the program, for example to show or export a photo. Callers need not
+//! know where a file is: a missing original is downloaded and a damaged one is replaced on the way. Other features use
+//! this module through the trait `PhotoFiles`.
 
 use std::io;
 use std::ops::Range;
@@ -20,8 +22,8 @@ use kinfolio_stores::{OriginalError, PreviewSize};
 use crate::attempt::held_back;
 use crate::{Replication, original, repair};
 
-/// Streams an original, or the part in `range`. Reads it from the disk, or, if it is missing here,
-/// from another device or the household's backup, and stores it on this device at the same time.
+/// Streams an original, or the part in `range`. If it is missing here, it is downloaded from another device or the
+/// backup and stored on this device.
 ///
 /// # Errors
 /// [`LibraryError::OriginalMissing`], or the store or the backup cannot be read.
@@ -33,7 +35,8 @@ pub async fn original(
     if photo.purged {
         return Err(LibraryError::Purged { id: photo.id });
     }
-    // Browsers request a video from its first byte to its last before they need any other part.
+    // Browsers first request a video as one range from its first byte to its last. That counts as reading the whole
+    // file, so it is verified and can be streamed during a download.
     let range = range.filter(|range| *range != (0..photo.size));
     if replication.stores().originals.can_read(&photo.id) {
         repair::ensure_intact(replication, photo).await?;
@@ -43,40 +46,42 @@ pub async fn original(
             opened => return opened.map_err(|error| replication.original_error(error)),
         }
     }
+    // This must come before the download, or `placement.rs` could delete the file before it is opened.
     replication.state.recently_used.note(photo.id);
+    // A large file is passed on while it arrives. A small file or a range waits for the whole verified download.
     if range.is_none() && !repair::is_hashed_first(photo) {
         let stream = original::stream(replication, photo).await;
         return stream.inspect_err(|_| replication.copies().suspects.here(photo.id));
     }
-    let brought = original::fetch(replication, photo, Priority::Urgent).await;
-    brought.inspect_err(|_| replication.copies().suspects.here(photo.id))?;
+    let downloaded = original::fetch(replication, photo, Priority::Urgent).await;
+    downloaded.inspect_err(|_| replication.copies().suspects.here(photo.id))?;
     let opened = open(replication, photo, range).await;
     opened.map_err(|error| replication.original_error(error))
 }
 
-/// Streams this device's copy.
+/// Streams this device's copy. A whole original that was too large to hash beforehand is hashed on the way.
 async fn open(
     replication: &Replication,
     photo: &PhotoFile,
     range: Option<Range<u64>>,
 ) -> Result<ByteStream, OriginalError> {
-    let is_watched = range.is_none() && !repair::is_hashed_first(photo);
+    let is_hashed_while_read = range.is_none() && !repair::is_hashed_first(photo);
     let opened = replication
         .stores()
         .originals
         .open_range(&photo.id, range)
         .await?;
     let bytes = opened.stream.map_err(io::Error::other).boxed();
-    Ok(if is_watched {
-        repair::watched(replication, photo.id, bytes)
+    Ok(if is_hashed_while_read {
+        repair::verify_while_reading(replication, photo.id, bytes)
     } else {
         bytes
     })
 }
 
-/// A photo's preview as an upright JPEG. If it is missing, it is generated from the original or
-/// downloaded from another device. If neither is possible, the original is downloaded from the
-/// backup.
+/// A photo's preview as an upright JPEG. If it is missing, it is drawn from the original or downloaded from another
+/// device. If neither is possible, the original is downloaded to draw it, or another version of the photo that can
+/// stand in.
 ///
 /// # Errors
 /// [`LibraryError::PhotoUnknown`]; [`LibraryError::NoPreview`] for files that cannot be displayed;
@@ -86,11 +91,11 @@ pub async fn preview(replication: &Replication, id: FileHash, size: PreviewSize)
     let Err(missing) = found else {
         return found;
     };
-    let is_sought = matches!(
+    let may_need_original = matches!(
         missing,
         LibraryError::OriginalMissing { .. } | LibraryError::NoPreview { .. }
     );
-    if !is_sought || replication.stores().originals.can_read(&id) {
+    if !may_need_original || replication.stores().originals.can_read(&id) {
         return Err(missing);
     }
     let core = replication.core.clone();
@@ -98,8 +103,8 @@ pub async fn preview(replication: &Replication, id: FileHash, size: PreviewSize)
         .read(move |view| drawn_from(&core, view, id))
         .await?;
     let photo = replication.find_photo(id).await?;
-    let shows = |photo: &PhotoFile| !photo.purged && photo.metadata.has_picture();
-    let Some(photo) = photo.filter(shows) else {
+    let has_picture = |photo: &PhotoFile| !photo.purged && photo.metadata.has_picture();
+    let Some(photo) = photo.filter(has_picture) else {
         return Err(missing);
     };
     let is_held_back =
@@ -117,8 +122,9 @@ pub async fn preview(replication: &Replication, id: FileHash, size: PreviewSize)
     replication.tasks().blocking(turn).await
 }
 
-/// The version from which a missing preview is drawn, and the quarter turns that make it look like the one that was
-/// asked for. Visitors get previews too, so a photo that a link may show keeps its picture. It blocks.
+/// The version from which a missing preview is drawn, and the quarter turns that make it look like the requested
+/// version. Visitors get previews too. So for a photo that a link may show, only a version with the same picture stands
+/// in, because another version could reveal what was cropped away. It blocks.
 fn drawn_from(core: &Core, view: &View, id: FileHash) -> Result<(FileHash, u8)> {
     let other = match view.photo(&id)? {
         Some(photo) if photo.is_current() && !may_be_shared(view, &photo)? => {
@@ -134,13 +140,13 @@ fn drawn_from(core: &Core, view: &View, id: FileHash) -> Result<(FileHash, u8)> 
 /// would copy the photos before anybody has said where their folder is.
 async fn discard_download(replication: &Replication, id: FileHash) -> Result<()> {
     let _held = replication.state.copies_lock.lock().await;
-    let here = replication.clone();
+    let handle = replication.clone();
     let discard = move |view: &View| {
-        let stores = here.stores();
-        let is_recorded = !view.holders(&id, &[here.device()])?.is_empty();
+        let stores = handle.stores();
+        let is_recorded = !view.holders(&id, &[handle.device()])?.is_empty();
         // A person may have answered meanwhile, and somebody may be importing the same file.
         if is_recorded
-            || !former_folders::held_back(&here)?.contains(&id)
+            || !former_folders::held_back(&handle)?.contains(&id)
             || !stores.claims.take(id)
         {
             return Ok(());
@@ -149,7 +155,7 @@ async fn discard_download(replication: &Replication, id: FileHash) -> Result<()>
         stores.claims.release([id]);
         removed
             .map(drop)
-            .map_err(|error| here.original_error(error))
+            .map_err(|error| handle.original_error(error))
     };
     replication.read(discard).await
 }

@@ -1,8 +1,11 @@
-//! Copies that may be missing or damaged, although the ledger lists them. They are checked again
-//! and repaired. If that fails, the ledger records them as lost, so that no device relies on them.
+//! The worker that follows up on *suspect* copies: originals that seemed missing or damaged on this device or in the
+//! backup, although the ledger lists them. Code that notices such a copy only reports it to `SuspectCopies`.
 //!
-//! Code that finds an original missing or damaged only reports it here. Reports from a short period
-//! are checked together and recorded in one edit.
+//! The worker checks each copy again, and downloads this device's copy again if necessary. If the copy stays bad, the
+//! ledger records it as lost. Otherwise the status would call the photo safe, and another PC might rely on a copy that
+//! does not exist. The download is repeated with growing pauses, and a recovered copy is recorded again.
+//!
+//! Reports from a short period are checked together and recorded in one edit.
 
 use std::collections::{BTreeSet, HashSet};
 use std::time::Duration;
@@ -23,11 +26,12 @@ use crate::original::find_in_place;
 use crate::records::record;
 use crate::repair::repair_now;
 
-/// Time between the two checks of the backup's copies.
-const LOOK_AGAIN: Duration = Duration::from_secs(3);
+/// The time between the two checks that must both find a copy in the backup bad.
+const SECOND_CHECK_AFTER: Duration = Duration::from_secs(3);
 
+/// The suspect originals, by the location of the copy.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Named {
+pub(crate) struct Suspects {
     /// On this device.
     here: BTreeSet<FileHash>,
     /// In the backup.
@@ -37,13 +41,12 @@ pub(crate) struct Named {
 /// Checks the reported copies.
 #[derive(Default)]
 pub(crate) struct Repairing {
-    /// Those that could not be settled yet. `None` at the start.
-    open: Option<Named>,
-    /// When the open ones were last downloaded in vain, and the pause that follows.
-    ///
-    /// A failed download makes its sources report their own copies. Without this pause, two devices that both lack an
-    /// original would keep each other downloading it.
-    tried: Option<(Instant, Duration)>,
+    /// The suspects that are not settled yet. `None` before the first round.
+    unsettled: Option<Suspects>,
+    /// When downloading the unsettled originals last failed, and the pause that follows. A failed download makes its
+    /// sources report their own copies. Without this pause, two devices that both lack an original would keep each
+    /// other downloading it.
+    backoff: Option<(Instant, Duration)>,
 }
 
 impl Worker<Replication> for Repairing {
@@ -53,55 +56,59 @@ impl Worker<Replication> for Repairing {
     const TRIGGERS: &'static [Trigger] = &[Trigger::SuspectCopy];
     const COLLECT: Duration = Duration::from_secs(1);
     const PAUSES: (Duration, Duration) = (Duration::from_secs(10), Duration::from_secs(3600));
-    /// Until then, the other devices are usually reachable.
+    /// After this time the other devices are usually reachable.
     const DELAY: Duration = Duration::from_secs(2);
 
     async fn round(&mut self, replication: &Replication) -> Result<Next> {
-        let open = match &mut self.open {
-            Some(open) => open,
-            None => self.open.insert(Named {
+        let unsettled = match &mut self.unsettled {
+            Some(unsettled) => unsettled,
+            None => self.unsettled.insert(Suspects {
                 here: lost_before(replication).await?,
-                ..Named::default()
+                ..Suspects::default()
             }),
         };
         let new = replication.copies().suspects.take();
-        let is_due = self.tried.is_none_or(|(at, pause)| at.elapsed() >= pause);
+        let is_due = self.backoff.is_none_or(|(at, pause)| at.elapsed() >= pause);
+        // During the pause, only originals that were not suspect before are downloaded.
         let to_download = if is_due {
-            &new.here | &open.here
+            &new.here | &unsettled.here
         } else {
-            &new.here - &open.here
+            &new.here - &unsettled.here
         };
-        open.here.extend(new.here);
-        open.backup.extend(new.backup);
-        if let Err(error) = open.settle(replication, &to_download).await {
+        unsettled.here.extend(new.here);
+        unsettled.backup.extend(new.backup);
+        if let Err(error) = unsettled.settle(replication, &to_download).await {
             tracing::warn!(%error, "copies that may be damaged will be checked later");
         }
-        if open.here.is_empty() {
-            self.tried = None;
+        if unsettled.here.is_empty() {
+            self.backoff = None;
         } else if is_due {
             let (first, longest) = Self::PAUSES;
             let pause = self
-                .tried
+                .backoff
                 .map_or(first, |(_, pause)| longest.min(pause * 2));
-            self.tried = Some((Instant::now(), pause));
+            self.backoff = Some((Instant::now(), pause));
         }
-        Ok(if open.here.is_empty() && open.backup.is_empty() {
-            Next::Change
-        } else {
-            Next::Retry
-        })
+        Ok(
+            if unsettled.here.is_empty() && unsettled.backup.is_empty() {
+                Next::Change
+            } else {
+                Next::Retry
+            },
+        )
     }
 }
 
-/// Originals that this device recently recorded as lost but should hold. They are tried again.
+/// Up to `DOUBTS_MAX` originals that the ledger lists as absent here although this device should hold them. They are
+/// tried again after each start.
 async fn lost_before(replication: &Replication) -> Result<BTreeSet<FileHash>> {
     if placement(replication) != Placement::All {
         return Ok(BTreeSet::new());
     }
-    let here = replication.device();
+    let this_device = replication.device();
     let absent = replication.read(move |view| {
         let mut lost = BTreeSet::new();
-        for id in view.absent(here)? {
+        for id in view.absent(this_device)? {
             if lost.len() < DOUBTS_MAX && !view.is_needless(&id)? {
                 lost.insert(id);
             }
@@ -111,16 +118,17 @@ async fn lost_before(replication: &Replication) -> Result<BTreeSet<FileHash>> {
     absent.await
 }
 
-impl Named {
-    /// Checks all reported copies. Those that remain must be tried again.
+impl Suspects {
+    /// Checks all suspects, and removes those that are settled. Of this device's copies, only those in `to_download`
+    /// may be downloaded again.
     async fn settle(
         &mut self,
         replication: &Replication,
         to_download: &BTreeSet<FileHash>,
     ) -> Result<()> {
-        let here = self.settle_here(replication, to_download).await;
+        let local = self.settle_here(replication, to_download).await;
         let backup = self.settle_backup(replication).await;
-        here.and(backup)
+        local.and(backup)
     }
 
     /// Repairs the originals that this device should hold, or records them as lost.
@@ -130,14 +138,15 @@ impl Named {
         to_download: &BTreeSet<FileHash>,
     ) -> Result<()> {
         let mut lost = Vec::new();
-        let mut back = Vec::new();
+        let mut recovered = Vec::new();
         let held_back = if self.here.is_empty() {
             HashSet::new()
         } else {
             crate::attempt::held_back(replication).await?
         };
         for id in self.here.clone() {
-            let Some((photo, held)) = look_up(replication, id).await? else {
+            // `is_recorded` says whether the ledger lists a copy on this device.
+            let Some((photo, is_recorded)) = look_up(replication, id).await? else {
                 self.here.remove(&id);
                 continue;
             };
@@ -147,14 +156,15 @@ impl Named {
                     find_in_place(replication, id, false).await?,
                     Some(Presence::Here | Presence::Away | Presence::Missing)
                 );
-            if is_in_place && held {
+            // A file in place is no copy, so the ledger's record of a copy here is wrong.
+            if is_in_place && is_recorded {
                 lost.push(photo);
                 continue;
             }
             let wanted =
-                held || placement(replication) == Placement::All && !held_back.contains(&id);
+                is_recorded || placement(replication) == Placement::All && !held_back.contains(&id);
             if is_in_place || !wanted && !is_stored {
-                // It is not stored, as planned.
+                // This device is not meant to have a copy, so nothing is wrong.
                 self.here.remove(&id);
                 continue;
             }
@@ -163,7 +173,7 @@ impl Named {
             } else {
                 Ok(())
             };
-            let whole = match repaired {
+            let is_good = match repaired {
                 Ok(()) => is_whole(replication, &photo).await?,
                 Err(error @ (LibraryError::DiskFull { .. } | LibraryError::Closing)) => {
                     return Err(error);
@@ -171,54 +181,55 @@ impl Named {
                 // The function that failed has logged the error.
                 Err(_) => false,
             };
-            if whole {
+            if is_good {
                 replication.copies().suspects.note_repair();
             }
-            match (whole, held) {
+            // The ledger is corrected where it disagrees with the disk. A bad copy stays suspect, and is tried again.
+            match (is_good, is_recorded) {
                 (true, true) => drop(self.here.remove(&id)),
-                (true, false) => back.push(photo),
+                (true, false) => recovered.push(photo),
                 (false, true) => lost.push(photo),
                 (false, false) => {}
             }
         }
-        if lost.is_empty() && back.is_empty() || !replication.may_record() {
+        if lost.is_empty() && recovered.is_empty() || !replication.may_record() {
             return Ok(());
         }
         let _held = replication.state.copies_lock.lock().await;
-        let mut told = Vec::new();
+        let mut still_lost = Vec::new();
         for photo in &lost {
-            // It may have been downloaded in the meantime.
+            // The original may have been downloaded in the meantime.
             if !is_whole(replication, photo).await? {
-                told.push(photo.id);
+                still_lost.push(photo.id);
             }
         }
-        record_lost(replication, &told, None).await?;
-        back.retain(|photo| replication.stores().originals.holds(&photo.id));
-        let back: Vec<_> = back.iter().map(|photo| photo.id).collect();
-        record(replication, &back, &[]).await?;
-        for id in back {
+        record_lost(replication, &still_lost, None).await?;
+        recovered.retain(|photo| replication.stores().originals.holds(&photo.id));
+        let recovered: Vec<_> = recovered.iter().map(|photo| photo.id).collect();
+        record(replication, &recovered, &[]).await?;
+        for id in recovered {
             self.here.remove(&id);
         }
         Ok(())
     }
 
-    /// Records originals as lost in the backup if two checks agree.
+    /// Records originals as lost in the backup if two checks agree, [`SECOND_CHECK_AFTER`] apart.
     async fn settle_backup(&mut self, replication: &Replication) -> Result<()> {
-        let Some(address) = replication.copies().known_backup.name() else {
+        let Some(backup_name) = replication.copies().known_backup.name() else {
             self.backup.clear();
             return Ok(());
         };
-        for look in 0..2 {
+        for check in 0..2 {
             if self.backup.is_empty() {
                 replication.backup.found_missing(&self.backup);
                 return Ok(());
             }
-            if look > 0 {
-                sleep(LOOK_AGAIN).await;
+            if check > 0 {
+                sleep(SECOND_CHECK_AFTER).await;
             }
             for id in self.backup.clone() {
                 let stored = replication.read(move |view| Ok(view.stored(&id)?)).await?;
-                let stored = stored.iter().any(|(name, _)| *name == address);
+                let stored = stored.iter().any(|(name, _)| *name == backup_name);
                 let known = look_up(replication, id).await?.filter(|_| stored);
                 let lacks = match known {
                     Some((photo, _)) => replication.backup.lacks(id, photo.size).await?,
@@ -231,12 +242,14 @@ impl Named {
         }
         // A device that may not write to the ledger shows them in its own status.
         replication.backup.found_missing(&self.backup);
-        let same = replication.copies().known_backup.name().as_ref() == Some(&address);
-        if self.backup.is_empty() || !replication.may_record() || !same {
+        // If another backup disk was connected meanwhile, the checks may not be about the disk with this name.
+        let is_same_backup =
+            replication.copies().known_backup.name().as_ref() == Some(&backup_name);
+        if self.backup.is_empty() || !replication.may_record() || !is_same_backup {
             return Ok(());
         }
         let lost: Vec<_> = self.backup.iter().copied().collect();
-        record_lost(replication, &lost, Some(address)).await?;
+        record_lost(replication, &lost, Some(backup_name)).await?;
         replication.backup.request_check();
         self.backup.clear();
         replication.backup.found_missing(&self.backup);
@@ -244,16 +257,17 @@ impl Named {
     }
 }
 
-/// A photo that was neither purged nor overwritten without loss, and whether this device is known to hold its original.
+/// A photo's record, and whether the ledger lists a copy of its original on this device. `None` if the photo is unknown
+/// or purged, or if it is a version that nobody needs and that is not here.
 async fn look_up(replication: &Replication, id: FileHash) -> Result<Option<(PhotoFile, bool)>> {
-    let here = replication.device();
+    let this_device = replication.device();
     let originals = replication.stores().originals.clone();
     let found = replication.read(move |catalog| {
         let is_wanted = !catalog.is_needless(&id)? || originals.holds(&id);
         let photo = catalog
             .photo(&id)?
             .filter(|photo| !photo.purged && is_wanted);
-        let holders = catalog.holders(&id, &[here])?;
+        let holders = catalog.holders(&id, &[this_device])?;
         Ok(photo.map(|photo| (photo, !holders.is_empty())))
     });
     found.await
@@ -268,7 +282,7 @@ pub(crate) async fn is_whole(replication: &Replication, photo: &PhotoFile) -> Re
     replication.tasks().blocking(inspect).await
 }
 
-/// Records which originals are lost on this device, or in the backup with this address.
+/// Records that these originals are lost in the backup with the name `backup`, or on this device if that is `None`.
 async fn record_lost(
     replication: &Replication,
     lost: &[FileHash],

@@ -1,4 +1,5 @@
-//! Reads and writes the records of which originals this device holds.
+//! Reads and writes the ledger's records of which originals this device holds, one original at a time. The workers of
+//! this crate share these functions. `scrub.rs` writes the records for whole ranges of blocks.
 
 use kinfolio_catalog::{CopyLocations, Cursor, FileHash, LibraryEdit};
 use kinfolio_core::error::Result;
@@ -7,10 +8,11 @@ use kinfolio_environment::now_ms;
 
 use crate::Replication;
 
-/// Photos checked in one step.
-const LOOK_MAX: usize = 1024;
+/// About how many photos are read from the catalogue in one step.
+const PHOTOS_PER_STEP: usize = 1024;
 
-/// Records in the ledger which originals arrived here and which are no longer kept.
+/// Records that this device has verified copies of `held`, and wants to drop `dropped`. The ledger ignores a drop if it
+/// knows no other copy. Returns the state of the last edit, or `Committed` if both lists are empty.
 pub(crate) async fn record(
     replication: &Replication,
     held: &[FileHash],
@@ -34,28 +36,30 @@ pub(crate) async fn record(
     Ok(settled)
 }
 
-/// Every photo in the ledger, and where its original is.
+/// Every photo in the catalogue, and where its original is. A photo can come twice, for a block and for a pending edit.
 pub(crate) async fn all(replication: &Replication) -> Result<Vec<(FileHash, CopyLocations)>> {
     let mut all = Vec::new();
-    let mut seen = Cursor::default();
+    let mut cursor = Cursor::default();
     loop {
-        let (some, upto) = changed_since(replication, seen).await?;
-        all.extend(some);
-        if upto == seen {
+        let (changed, next_cursor) = changed_since(replication, cursor).await?;
+        all.extend(changed);
+        if next_cursor == cursor {
             return Ok(all);
         }
-        seen = upto;
+        cursor = next_cursor;
     }
 }
 
+/// The next photos that have changed after the cursor `from`, each with the locations of its original, and the cursor
+/// for the next call. The cursor stays the same once there are no more changes.
 pub(crate) async fn changed_since(
     replication: &Replication,
     from: Cursor,
 ) -> Result<(Vec<(FileHash, CopyLocations)>, Cursor)> {
-    let here = replication.device();
-    let look = replication.read(move |catalog| {
-        let (ids, upto) = catalog.changes(from, LOOK_MAX)?;
-        Ok((catalog.copy_locations(&ids, here)?, upto))
+    let this_device = replication.device();
+    let query = replication.read(move |catalog| {
+        let (ids, next_cursor) = catalog.changes(from, PHOTOS_PER_STEP)?;
+        Ok((catalog.copy_locations(&ids, this_device)?, next_cursor))
     });
-    look.await
+    query.await
 }

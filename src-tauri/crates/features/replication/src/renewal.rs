@@ -1,5 +1,7 @@
-//! Renews previews: after an update, those that this version draws differently, and those that new photos lack.
-//! Follows the changes of photos, so that it costs little once all previews are as they should be.
+//! The worker that keeps stored previews up to date. After an update of Kinfolio, it redraws the previews that the new
+//! version draws differently. It also makes the previews that new photos lack.
+//!
+//! It follows the catalogue's changes and saves how far it has come, so it costs little once all previews are current.
 
 use std::time::Duration;
 
@@ -13,13 +15,13 @@ use tokio::time::{Instant, sleep};
 
 use crate::{Replication, preview};
 
-/// Photos that are looked up at once.
+/// About how many photos are handled in one round.
 const PAGE: usize = 500;
 
-/// Looks at one photo after the other, and rests as long as drawing takes.
+/// Checks one photo after the other. After drawing, it pauses for as long as the drawing took.
 #[derive(Default)]
 pub(crate) struct RenewingPreviews {
-    /// The block up to which all photos were looked at.
+    /// The block up to which all photos were checked. `None` before the first round.
     done: Option<u64>,
 }
 
@@ -28,7 +30,7 @@ impl Worker<Replication> for RenewingPreviews {
     const IS_BULK: bool = true;
     const ERRORS: Errors<Replication> = Errors::Log("previews are not renewed yet");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue];
-    /// New photos get their previews in other ways.
+    /// There is no hurry, because new photos normally get their previews from the import or from `downloads.rs`.
     const COLLECT: Duration = Duration::from_secs(60);
     const DELAY: Duration = Duration::from_secs(15);
 
@@ -37,15 +39,16 @@ impl Worker<Replication> for RenewingPreviews {
         let after = self.done.or(renewed_to);
         let page = replication.read(move |view| {
             let (ids, done) = view.snapshot().changed_since(after, PAGE)?;
+            // An edit such as a new tag does not affect the previews.
             let ids = view.snapshot().read_since(ids, renewed_to)?;
             Ok((ids, done, done == view.height()))
         });
-        let (ids, done, is_all) = page.await?;
+        let (ids, done, has_caught_up) = page.await?;
         for id in ids {
             renew(replication, id).await?;
         }
         self.done = done;
-        if !is_all {
+        if !has_caught_up {
             return Ok(Next::Now);
         }
         if let Some(height) = done.filter(|_| done != after) {
@@ -56,11 +59,12 @@ impl Worker<Replication> for RenewingPreviews {
     }
 }
 
+/// Brings the previews of one photo up to date. If they and the original are missing, it tries to download them.
 async fn renew(replication: &Replication, id: FileHash) -> Result<()> {
-    let here = replication.clone();
+    let handle = replication.clone();
     let began = Instant::now();
     let renewed = replication.tasks().blocking(move || {
-        let photo = here.projection().view().photo(&id)?;
+        let photo = handle.projection().view().photo(&id)?;
         let has_preview = |photo: &kinfolio_catalog::PhotoFile| {
             let metadata = &photo.metadata;
             !photo.purged && metadata.kind != Kind::File && !metadata.thumbhash.is_empty()
@@ -68,16 +72,16 @@ async fn renew(replication: &Replication, id: FileHash) -> Result<()> {
         let Some(photo) = photo.filter(has_preview) else {
             return Ok(Renewed::Current);
         };
-        match here
+        match handle
             .stores()
             .previews
-            .renew(&id, &here.stores().originals, &photo.metadata)
+            .renew(&id, &handle.stores().originals, &photo.metadata)
         {
-            // Somebody else repairs the original.
+            // Repairing the original is left to the scrub and to those who read it.
             Err(PreviewError::Original(
                 OriginalError::NotFound { .. } | OriginalError::Damaged { .. },
             )) => Ok(Renewed::Current),
-            renewed => renewed.map_err(|error| preview_error(here.layout().root(), error)),
+            renewed => renewed.map_err(|error| preview_error(handle.layout().root(), error)),
         }
     });
     match renewed.await? {

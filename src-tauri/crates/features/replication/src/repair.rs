@@ -1,5 +1,9 @@
-//! Detects damaged originals when they are read, and downloads them again from another device or
-//! the backup.
+//! Detects a damaged original at the moment at which somebody reads it, and replaces it from another device or the
+//! backup. Without this, a photo that has rotted since the last scrub would be exported with its damage, although a
+//! good copy exists.
+//!
+//! A small original is hashed before it is returned, so the reader notices nothing. Hashing a long video first would
+//! take too long. It is hashed while it is read, and that read fails at the end if the hash is wrong.
 
 use std::io;
 
@@ -17,8 +21,8 @@ use crate::Replication;
 use crate::error::RepairError;
 use crate::original::replace;
 
-/// Originals up to this size are hashed before the first byte is returned. For larger ones only the
-/// length is checked first, and they are hashed while they are read.
+/// Originals up to this size are hashed before the first byte is returned. For larger ones only the length is checked
+/// first, and they are hashed while they are read.
 const HASHED_FIRST_BYTES_MAX: u64 = 32 << 20;
 
 /// Whether an original can be hashed without a noticeable delay before it is returned.
@@ -26,13 +30,12 @@ pub(crate) fn is_hashed_first(photo: &PhotoFile) -> bool {
     photo.size <= HASHED_FIRST_BYTES_MAX
 }
 
-/// Checks the local original of `photo`, as far as that is possible without a delay, and repairs it
-/// if it is damaged.
+/// Checks the local original of `photo`, as far as that is possible without a delay, and repairs it if it is damaged.
 ///
 /// # Errors
 /// It is damaged, and no other copy is available.
 pub(crate) async fn ensure_intact(replication: &Replication, photo: &PhotoFile) -> Result<()> {
-    match fault(replication, photo.id, photo.size).await? {
+    match quick_check(replication, photo.id, photo.size).await? {
         None => Ok(()),
         Some(fault) => {
             let repaired = repair(replication, photo, &fault).await;
@@ -41,21 +44,23 @@ pub(crate) async fn ensure_intact(replication: &Replication, photo: &PhotoFile) 
     }
 }
 
-/// What is wrong with an original on this device.
-async fn fault(replication: &Replication, id: FileHash, size: u64) -> Result<Option<String>> {
-    let here = replication.clone();
-    let look = move || {
+/// What is wrong with an original on this device, or `None`. Above [`HASHED_FIRST_BYTES_MAX`], only the length is
+/// checked.
+async fn quick_check(replication: &Replication, id: FileHash, size: u64) -> Result<Option<String>> {
+    let handle = replication.clone();
+    let check = move || {
         let fault = if size <= HASHED_FIRST_BYTES_MAX {
-            original_check::inspect(&here.stores().originals, id, size)
+            original_check::inspect(&handle.stores().originals, id, size)
         } else {
-            original_check::measure(&here.stores().originals, id, size)
+            original_check::measure(&handle.stores().originals, id, size)
         };
-        Ok(fault.map(|fault| text(&fault)))
+        Ok(fault.map(|fault| describe(&fault)))
     };
-    replication.tasks().blocking(look).await
+    replication.tasks().blocking(check).await
 }
 
-fn text(fault: &OriginalFault) -> String {
+/// The fault in words, for errors and the log.
+fn describe(fault: &OriginalFault) -> String {
     match fault {
         OriginalFault::Missing { .. } => "it is missing".to_owned(),
         OriginalFault::Altered { detail, .. } | OriginalFault::Unreadable { detail, .. } => {
@@ -65,6 +70,7 @@ fn text(fault: &OriginalFault) -> String {
     }
 }
 
+/// Downloads a damaged original again, and logs the result.
 async fn repair(replication: &Replication, photo: &PhotoFile, fault: &str) -> Result<()> {
     let id = photo.id;
     let name = &photo.name;
@@ -85,73 +91,76 @@ async fn repair(replication: &Replication, photo: &PhotoFile, fault: &str) -> Re
     }
 }
 
-/// Downloads an original again if it turns out to be damaged. Returns whether that helped.
+/// Hashes an original of any size, and downloads it again if it is damaged or missing. Returns whether it was replaced.
+/// If that fails, the copy is reported as suspect.
 pub(crate) async fn repair_if_damaged(replication: &Replication, id: FileHash) -> Result<bool> {
     let repaired = repair_now(replication, id).await;
     repaired.inspect_err(|_| replication.copies().suspects.here(id))
 }
 
-/// Like `repair_if_damaged`, for an original that is already suspected to be damaged.
+/// Like [`repair_if_damaged`], but a failure is not reported as suspect. This is for `recheck.rs`, which is already
+/// handling such a report.
 pub(crate) async fn repair_now(replication: &Replication, id: FileHash) -> Result<bool> {
     let Some(photo) = replication.find_photo(id).await? else {
         return Ok(false);
     };
-    let here = replication.clone();
+    let handle = replication.clone();
     let inspect = move || {
         Ok(original_check::inspect(
-            &here.stores().originals,
+            &handle.stores().originals,
             id,
             photo.size,
         ))
     };
     match replication.tasks().blocking(inspect).await? {
         None => Ok(false),
-        Some(fault) => repair(replication, &photo, &text(&fault))
+        Some(fault) => repair(replication, &photo, &describe(&fault))
             .await
             .map(|()| true),
     }
 }
 
-/// Hashes `bytes`, the complete original `id`, while they are read. The last bytes are held back
-/// until the hash is verified. If it is wrong, the original is downloaded again for the next
-/// reader.
-pub(crate) fn watched(
+/// Hashes `bytes`, the complete original `id`, while they are read. The last bytes are held back until the hash is
+/// verified. If it is wrong, the original is downloaded again for the next reader.
+pub(crate) fn verify_while_reading(
     replication: &Replication,
     id: FileHash,
     bytes: BoxStream<'static, io::Result<Bytes>>,
 ) -> BoxStream<'static, io::Result<Bytes>> {
-    struct Watched {
+    struct VerifyingReader {
         replication: Replication,
         id: FileHash,
         bytes: BoxStream<'static, io::Result<Bytes>>,
         hash: Hash,
-        held: Option<Bytes>,
+        /// The last piece read. It is held back until another piece follows or the hash has proved right.
+        held_back: Option<Bytes>,
     }
-    let watched = Watched {
+    let reader = VerifyingReader {
         replication: replication.clone(),
         id,
         bytes,
         hash: Hash::default(),
-        held: None,
+        held_back: None,
     };
-    let watching = stream::try_unfold(watched, |mut one| async move {
+    let verified = stream::try_unfold(reader, |mut reader| async move {
         loop {
-            match one.bytes.next().await.transpose()? {
+            match reader.bytes.next().await.transpose()? {
                 Some(piece) => {
-                    one.hash.update(&piece);
-                    if let Some(before) = one.held.replace(piece) {
-                        return Ok(Some((before, one)));
+                    reader.hash.update(&piece);
+                    if let Some(previous) = reader.held_back.replace(piece) {
+                        return Ok(Some((previous, reader)));
                     }
                 }
-                None if one.held.is_none() => return Ok(None),
-                None if std::mem::take(&mut one.hash).id() == one.id => {
-                    let last = one.held.take();
-                    return Ok(last.map(|last| (last, one)));
+                // The last piece was already returned, or the file is empty.
+                None if reader.held_back.is_none() => return Ok(None),
+                None if std::mem::take(&mut reader.hash).id() == reader.id => {
+                    let last = reader.held_back.take();
+                    return Ok(last.map(|last| (last, reader)));
                 }
                 None => {
-                    let replication = one.replication.clone();
-                    let id = one.id;
-                    one.replication.tasks().spawn(activity::track("repair", async move {
+                    let replication = reader.replication.clone();
+                    let id = reader.id;
+                    reader.replication.tasks().spawn(activity::track("repair", async move {
                         if let Err(error) = repair_if_damaged(&replication, id).await {
                             tracing::error!(%id, %error, "a damaged original could not be repaired");
                         }
@@ -162,5 +171,5 @@ pub(crate) fn watched(
             }
         }
     });
-    watching.boxed()
+    verified.boxed()
 }

@@ -1,11 +1,13 @@
-//! Checks in the background that everything on this device is still intact: every original by its
-//! hash, every preview by its checksum, and every block by reading it. Damaged or missing files are
-//! reported, and repaired from another device or the backup.
+//! The scrub: a worker that regularly reads everything on this device again. It checks each original by its hash, each
+//! preview by its checksum, and each block by reading it. Damaged or missing files are replaced from another device or
+//! the backup.
 //!
-//! A full check is called a pass. It continues after a restart of the program. At its end, the
-//! device records in the ledger, in one edit, which originals it holds. So all devices know how
-//! many good copies there are. Originals that are downloaded between two passes are also recorded,
-//! once they have arrived.
+//! Disks lose data silently, and most photos are not opened for years. Without the scrub, both copies of a photo could
+//! rot before anybody notices the first.
+//!
+//! One full check is a *pass*, and it continues after a restart (`scrub/pass.rs`). At its end, the device records in
+//! the ledger which originals it holds, so all devices know how many good copies there are. `downloads.rs` uses
+//! [`record`] too, for the originals that arrive between two passes.
 
 mod pass;
 
@@ -27,13 +29,13 @@ use pass::Pass;
 
 pub use pass::Status;
 
-/// Time between checks whether a pass is due.
-const LOOK_EVERY: Duration = Duration::from_secs(60);
+/// How often the worker checks whether a pass is due.
+const DUE_CHECK_INTERVAL: Duration = Duration::from_secs(60);
 
-/// Blocks read in one step.
+/// How many blocks are checked before the progress is saved.
 const BLOCKS_PER_STEP: usize = 64;
 
-/// Approximate number of bytes hashed per second: a fraction of what a disk can deliver.
+/// The scrub pauses after each original to stay below this rate, which is a fraction of what a disk can deliver.
 const BYTES_PER_SECOND: u64 = 50_000_000;
 
 /// Photos that one edit can list as missing, within the ledger's limit of 1 MiB.
@@ -44,11 +46,12 @@ pub fn status(replication: &Replication) -> Status {
     *replication.state.scrub.borrow()
 }
 
-/// Scrubs until the library closes.
+/// Starts the worker, which runs until the library closes.
 pub(crate) fn start(replication: &Replication) {
     let pass = Pass::read(replication);
-    // Otherwise a device that is restarted every day would start to wait again every day.
-    if let Err(error) = pass.keep(replication) {
+    // The start of the first wait is saved now. Otherwise a PC that is restarted every day would never reach its first
+    // pass.
+    if let Err(error) = pass.save(replication) {
         tracing::warn!(%error, "cannot save when the next scrub is due");
     }
     worker::start(replication, pass);
@@ -59,36 +62,36 @@ impl Worker<Replication> for Pass {
     const IS_BULK: bool = true;
     const ERRORS: Errors<Replication> =
         Errors::Log("the scrub was interrupted and will continue later");
-    /// So that it does not slow down the start.
+    /// The delay keeps the scrub from slowing down the program's start.
     const DELAY: Duration = Duration::from_secs(5);
 
     async fn round(&mut self, replication: &Replication) -> Result<Next> {
         if self.is_due(now_ms(), settings(replication).scrub_every) {
-            go_on(replication, self).await?;
+            run_pass(replication, self).await?;
         }
-        Ok(Next::After(LOOK_EVERY))
+        Ok(Next::After(DUE_CHECK_INTERVAL))
     }
 }
 
 /// Starts or continues a pass and runs it to its end.
-async fn go_on(replication: &Replication, pass: &mut Pass) -> Result<()> {
-    let here = replication.clone();
+async fn run_pass(replication: &Replication, pass: &mut Pass) -> Result<()> {
+    let handle = replication.clone();
     replication
         .tasks()
-        .blocking(move || here.backup.request_scrub())
+        .blocking(move || handle.backup.request_scrub())
         .await?;
     pass.begin(replication.projection().height());
     let held_back = attempt::held_back(replication).await?;
+    // An original that waits for a person to say where its folder is must not be downloaded as a repair.
     let is_expected =
         |id: &FileHash| !held_back.contains(id) || replication.stores().originals.holds(id);
     while pass.looked_at < pass.height {
-        let here = replication.clone();
+        let handle = replication.clone();
         let from = pass.looked_at + 1;
         let wanted = (pass.height - pass.looked_at).min(BLOCKS_PER_STEP as u64);
-        // This detects damaged blocks. The node then repairs them with the help of the other
-        // devices.
+        // Reading detects damaged blocks. The node then repairs them with the help of the other devices.
         let read = move || {
-            let blocks = here.node().blocks(from, wanted as usize);
+            let blocks = handle.node().blocks(from, wanted as usize);
             blocks.map_err(LibraryError::Node)
         };
         let blocks = replication.tasks().blocking(read).await?;
@@ -98,22 +101,23 @@ async fn go_on(replication: &Replication, pass: &mut Pass) -> Result<()> {
         for block in &blocks {
             let added: BTreeSet<_> = photos_added(block).map(|(_, photo)| photo.id).collect();
             for id in added.into_iter().filter(is_expected) {
-                look_at(replication, pass, id, Some(block.height())).await?;
+                check_photo(replication, pass, id, Some(block.height())).await?;
             }
         }
         pass.looked_at += blocks.len() as u64;
-        pass.keep(replication)?;
+        pass.save(replication)?;
     }
     let pending =
         replication.read(|view| Ok(view.pending_changes(Cursor::default(), usize::MAX)?.0));
     for id in pending.await?.into_iter().filter(is_expected) {
-        look_at(replication, pass, id, None).await?;
+        check_photo(replication, pass, id, None).await?;
     }
+    // A restored device must not write before its user does, because its first edit starts a new branch.
     if replication.belongs() {
         record_present(replication, pass).await?;
     }
     pass.end(now_ms());
-    pass.keep(replication)?;
+    pass.save(replication)?;
     tracing::info!(
         checked = pass.checked,
         repaired = pass.repaired,
@@ -123,9 +127,10 @@ async fn go_on(replication: &Replication, pass: &mut Pass) -> Result<()> {
     Ok(())
 }
 
-/// Hashes one original, checks its previews, and repairs what is damaged or missing. This happens
-/// at the block that first added the original, even if it was added again later. A pending one has no block.
-async fn look_at(
+/// Hashes one original, checks its previews, and repairs what is damaged or missing. `height` is the block that is
+/// being scrubbed, or `None` for a pending photo. A photo that several blocks have added is checked only at the block
+/// that its record names.
+async fn check_photo(
     replication: &Replication,
     pass: &mut Pass,
     id: FileHash,
@@ -140,25 +145,31 @@ async fn look_at(
     let Some(photo) = found.filter(|photo| !photo.purged) else {
         return Ok(());
     };
-    let partial = settings::placement(replication) != Placement::All;
+    let is_partial = settings::placement(replication) != Placement::All;
     let is_needless = replication.projection().view().is_needless(&id)?;
-    if (partial || is_needless || replication.stores().in_place.contains(&id))
+    if (is_partial || is_needless || replication.stores().in_place.contains(&id))
         && !replication.stores().originals.can_read(&id)
     {
-        // Originals that this device should hold but does not are found at the end of the pass. Files in place have a
-        // worker of their own.
+        // This device need not have the original. If the ledger says that it does, `record_present` corrects that at
+        // the end of the pass. Files in place have a worker of their own.
         return Ok(());
     }
     pass.checked += 1;
-    let here = replication.clone();
+    let handle = replication.clone();
     let size = photo.size;
-    let inspect = move || Ok(original_check::inspect(&here.stores().originals, id, size));
+    let inspect = move || {
+        Ok(original_check::inspect(
+            &handle.stores().originals,
+            id,
+            size,
+        ))
+    };
     if let Some(fault) = replication.tasks().blocking(inspect).await? {
         repair(replication, pass, &photo, &format!("{fault:?}")).await?;
     }
     if !photo.metadata.thumbhash.is_empty() {
         for size in [PreviewSize::Small, PreviewSize::Large] {
-            look_at_preview(replication, pass, id, size).await?;
+            check_preview(replication, pass, id, size).await?;
         }
     }
     sleep(Duration::from_secs_f64(
@@ -168,6 +179,7 @@ async fn look_at(
     Ok(())
 }
 
+/// Downloads a damaged or missing original again, and counts the result in `pass`.
 async fn repair(
     replication: &Replication,
     pass: &mut Pass,
@@ -184,31 +196,32 @@ async fn repair(
         Err(error @ (LibraryError::DiskFull { .. } | LibraryError::Closing)) => return Err(error),
         Err(error) => {
             tracing::error!(%id, name, fault, %error, "an original is damaged or missing, and no other device has a good copy");
-            pass.misses(id);
+            pass.add_missing(id);
         }
     }
     Ok(())
 }
 
-async fn look_at_preview(
+/// Replaces a stored preview that fails its checksum. A preview that does not exist is left to other workers.
+async fn check_preview(
     replication: &Replication,
     pass: &mut Pass,
     id: FileHash,
     size: PreviewSize,
 ) -> Result<()> {
-    let here = replication.clone();
-    let look = move || {
-        let there = here.stores().previews.path(&id, size).is_file();
-        let whole = here
+    let handle = replication.clone();
+    let is_damaged = move || {
+        let exists = handle.stores().previews.path(&id, size).is_file();
+        let is_intact = handle
             .stores()
             .previews
             .get(&id, size)
             .ok()
             .flatten()
             .is_some();
-        Ok(there && !whole)
+        Ok(exists && !is_intact)
     };
-    if replication.tasks().blocking(look).await?
+    if replication.tasks().blocking(is_damaged).await?
         && reading::preview(replication, id, size).await.is_ok()
     {
         tracing::warn!(%id, px = size.px(), "repaired a damaged preview");
@@ -217,38 +230,39 @@ async fn look_at_preview(
     Ok(())
 }
 
-/// Records at the end of a pass which originals are here: all except some, or, on a device that
-/// does not keep all, a list of them.
+/// Records at the end of a pass which originals are here. A device that keeps all originals records "all except these".
+/// Any other device lists what it holds and what it has lost.
 async fn record_present(replication: &Replication, pass: &Pass) -> Result<()> {
     let _held = replication.state.copies_lock.lock().await;
     let all = records::all(replication).await?;
-    // A record of all except some would replace those of the files in place.
-    let partial = settings::placement(replication) != Placement::All
+    // A record of "all except these" would replace the records of the files in place, so a device with such files lists
+    // its copies too.
+    let is_partial = settings::placement(replication) != Placement::All
         || !replication.stores().in_place.is_empty();
     let missing: BTreeSet<_> = pass.missing().into_iter().collect();
-    let mut here = Vec::new();
+    let mut present = Vec::new();
     let mut gone = Vec::new();
     for (id, copy_locations) in all {
         if copy_locations.purged {
             continue;
         }
         let is_here = replication.stores().originals.holds(&id) && !missing.contains(&id);
-        match (partial, is_here) {
-            (true, true) => here.push(id),
-            // The record of the pass covers only blocks, and replaces all earlier ones.
-            (false, true) if copy_locations.added_ms.is_none() => here.push(id),
+        match (is_partial, is_here) {
+            (true, true) => present.push(id),
+            // "All except these" covers only blocks and replaces all earlier records, so pending photos are listed.
+            (false, true) if copy_locations.added_ms.is_none() => present.push(id),
             (true, false) if copy_locations.held => gone.push(id),
             // A file may have been deleted since it was checked.
             (false, false) => gone.push(id),
             _ => {}
         }
     }
-    if partial {
+    if is_partial {
         record_missing(replication, pass.height, &gone).await?;
     } else {
         record(replication, 0, pass.height, &gone).await?;
     }
-    records::record(replication, &here, &[]).await.map(drop)
+    records::record(replication, &present, &[]).await.map(drop)
 }
 
 /// Records in the ledger that this device does not hold these originals after all.
@@ -271,8 +285,8 @@ async fn record_missing(
     Ok(())
 }
 
-/// Records in the ledger that this device holds every original that the blocks from `from` to
-/// `height` added, except those in `missing`.
+/// Records in the ledger that this device holds every original that the blocks from `from` to `height` added, except
+/// those in `missing`.
 pub(crate) async fn record(
     replication: &Replication,
     from: Height,

@@ -1,4 +1,5 @@
-//! Asks the household's other devices for a converted video, so that each video is converted only once.
+//! Asks the household's other devices for a video that one of them has already converted for playing. Converting is
+//! slow, so `library/videos.rs` tries this before it converts a video itself.
 
 use kinfolio_catalog::PhotoFile;
 use kinfolio_core::household::peers::{FileKind, within_reach};
@@ -6,7 +7,7 @@ use kinfolio_node::{FetchError, OpenedFile};
 
 use crate::Replication;
 
-/// The converted video of the first reachable device that has it.
+/// Opens the converted video at the first reachable device that has it. `None` if no such device has it.
 pub async fn fetch(replication: &Replication, photo: &PhotoFile) -> Option<OpenedFile> {
     let id = photo.id;
     for device in within_reach(replication, Some(photo.added_by)) {

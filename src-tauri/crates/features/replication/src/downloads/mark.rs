@@ -1,4 +1,8 @@
-//! Saves up to which block nothing is missing.
+//! Saves the *mark* of a `Downloads` worker: the block up to which no file is missing on this device. After a restart,
+//! the worker scans only the blocks above the mark.
+//!
+//! The file has the block's height and hash. The hash shows whether the ledger has switched to another branch since,
+//! whose blocks at the same heights have other photos.
 
 use std::path::PathBuf;
 
@@ -10,22 +14,24 @@ use kinfolio_node::{BlockHash, Height};
 use super::DownloadKind;
 use crate::Replication;
 
-/// The last block up to which nothing was missing, with its hash. Starts at the founding block if
-/// there is no such record, or if the chain now has another block there.
+/// The height and the hash of the saved mark. The result is the founding block if no mark is saved, or if the chain now
+/// has another block at that height.
 pub(super) fn read_mark(
     replication: &Replication,
-    what: DownloadKind,
+    kind: DownloadKind,
 ) -> (Height, Option<BlockHash>) {
-    let text = StateFile::text(path(replication.layout(), what))
+    let text = StateFile::text(path(replication.layout(), kind))
         .read_cache()
         .unwrap_or_default();
-    let noted = text.trim().split_once(' ').and_then(|(height, hash)| {
-        let noted = (height.parse().ok()?, hash.parse().ok()?);
-        Some((noted.0, Some(noted.1)))
+    let saved = text.trim().split_once(' ').and_then(|(height, hash)| {
+        let saved = (height.parse().ok()?, hash.parse().ok()?);
+        Some((saved.0, Some(saved.1)))
     });
-    noted
+    saved
+        // A block that cannot be read now proves nothing. `Downloads::has_new_history` judges that case.
         .filter(|&(height, hash)| {
-            hash_at(replication.node(), height).is_none_or(|now| Some(now) == hash)
+            hash_at(replication.node(), height)
+                .is_none_or(|current_hash| Some(current_hash) == hash)
         })
         .unwrap_or_else(|| (0, hash_at(replication.node(), 0)))
 }
@@ -36,21 +42,21 @@ pub(super) fn hash_at(node: &Node, height: Height) -> Option<BlockHash> {
     block.map(|block| block.hash())
 }
 
-/// If the mark is lost, some blocks are only checked again.
+/// Saves the mark. A failure is only logged, because a lost mark only means that some blocks are scanned again.
 pub(super) fn write_mark(
     replication: &Replication,
-    what: DownloadKind,
+    kind: DownloadKind,
     mark: Height,
     hash: Option<BlockHash>,
 ) {
-    let path = path(replication.layout(), what);
+    let path = path(replication.layout(), kind);
     let hash = hash.map_or_else(String::new, |hash| hash.to_string());
     let text = format!("{mark} {hash}\n");
     StateFile::text(path).write_cache(&text);
 }
 
-fn path(layout: &Layout, what: DownloadKind) -> PathBuf {
-    layout.downloaded(match what {
+fn path(layout: &Layout, kind: DownloadKind) -> PathBuf {
+    layout.downloaded(match kind {
         DownloadKind::Previews => "previews",
         DownloadKind::Originals => "originals",
     })

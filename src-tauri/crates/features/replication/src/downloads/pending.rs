@@ -1,4 +1,8 @@
-//! The files of pending photos. They are in no block, so they are found in the catalogue and recorded one by one.
+//! The part of `Downloads` for pending photos. They are in no block yet, so they are found in the catalogue, and their
+//! copies are recorded by id and not by a range of blocks.
+//!
+//! Without this, a photo that was imported while the other PC was off would be downloaded only once it is decided,
+//! which can take months.
 
 use std::collections::BTreeSet;
 
@@ -11,21 +15,22 @@ use super::{DownloadKind, Downloads, MISSING_MAX, Missing};
 use crate::recheck::is_whole;
 use crate::{Replication, records};
 
-/// Photos checked in one step. Their copies are recorded after each.
-const LOOK_MAX: usize = 1024;
+/// About how many pending photos are read from the catalogue in one step.
+const PHOTOS_PER_STEP: usize = 1024;
 
 impl Downloads {
-    /// Searches the next pending photos for missing files. Returns whether there may be more.
-    pub(super) async fn look_at_pending(&mut self, replication: &Replication) -> Result<bool> {
+    /// Scans the next pending photos for missing files. Returns whether there may be more to scan.
+    pub(super) async fn scan_pending(&mut self, replication: &Replication) -> Result<bool> {
         let before = self.missing.len();
-        // Each round tries all missing files, so the next one waits until their number has doubled.
+        // Each round tries all missing files again. So the scan goes on until their number has doubled, which keeps the
+        // number of rounds small.
         while self.missing.len() < MISSING_MAX && self.missing.len() <= 2 * before {
-            let seen = self.pending_seen;
-            let here = replication.device();
+            let cursor = self.pending_cursor;
+            let this_device = replication.device();
             let originals = replication.stores().originals.clone();
-            let look = replication.read(move |view| {
-                let (ids, upto) = view.pending_changes(seen, LOOK_MAX)?;
-                let copies = view.copy_locations(&ids, here)?.into_iter();
+            let query = replication.read(move |view| {
+                let (ids, next_cursor) = view.pending_changes(cursor, PHOTOS_PER_STEP)?;
+                let copies = view.copy_locations(&ids, this_device)?.into_iter();
                 // A device that has the original makes the previews when they are needed.
                 let lacking = copies.filter(|(id, copies)| {
                     let is_here = copies.in_place || copies.held && originals.holds(id);
@@ -33,55 +38,54 @@ impl Downloads {
                 });
                 Ok((
                     view.photos(&lacking.map(|(id, _)| id).collect::<Vec<_>>())?,
-                    upto,
+                    next_cursor,
                 ))
             });
-            let (photos, upto) = look.await?;
+            let (photos, next_cursor) = query.await?;
             for photo in photos {
                 if !self
-                    .what
+                    .kind
                     .is_here(replication, &photo.id, &photo.metadata.thumbhash)
                 {
                     let missing = Missing {
                         height: Height::MAX,
                         added_by: photo.added_by,
-                        why: None,
+                        failure: None,
                     };
                     self.missing.entry(photo.id).or_insert(missing);
-                } else if self.what == DownloadKind::Originals
+                } else if self.kind == DownloadKind::Originals
                     && replication.may_record()
                     && is_whole(replication, &photo).await?
                 {
-                    self.pending_here.push(photo.id);
+                    // The original is here, but the ledger does not list this copy yet.
+                    self.unrecorded_pending.push(photo.id);
                 }
             }
-            self.pending_seen = upto;
-            if upto.pending.is_none() || upto == seen {
+            self.pending_cursor = next_cursor;
+            if next_cursor.pending.is_none() || next_cursor == cursor {
                 return Ok(false);
             }
         }
         Ok(true)
     }
 
-    /// The missing pending photos that are not worth a request. Their records reach a cloud days before the last
-    /// original does, and it charges for each attempt.
+    /// The missing pending photos for which no request is made, because no device is in reach and the ledger lists no
+    /// copy in a backup. The records of a large import reach a cloud days before its last original does, and the cloud
+    /// charges for each attempt.
     pub(super) async fn unavailable(
         &self,
         replication: &Replication,
     ) -> Result<BTreeSet<FileHash>> {
-        let pending = self
-            .missing
-            .iter()
-            .filter(|(_, one)| one.height == Height::MAX);
+        let pending = self.missing.iter().filter(|(_, file)| file.is_pending());
         let pending: Vec<_> = pending.map(|(&id, _)| id).collect();
-        // A restore also takes an original whose device was lost before it could record the upload.
+        // A restore asks for everything, because a device may have been lost after an upload and before recording it.
         if pending.is_empty()
             || replication.node().is_restored()
             || !within_reach(replication, None).is_empty()
         {
             return Ok(BTreeSet::new());
         }
-        let look = replication.read(move |view| {
+        let query = replication.read(move |view| {
             let mut unavailable = BTreeSet::new();
             for id in pending {
                 if view.stored(&id)?.is_empty() && view.generation(&id)? == 0 {
@@ -90,18 +94,18 @@ impl Downloads {
             }
             Ok(unavailable)
         });
-        look.await
+        query.await
     }
 
     /// Records that this device holds the originals of pending photos that have arrived.
     pub(super) async fn record_pending(&mut self, replication: &Replication) -> Result<()> {
-        if !self.pending_here.is_empty() && replication.may_record() {
+        if !self.unrecorded_pending.is_empty() && replication.may_record() {
             let _held = replication.state.copies_lock.lock().await;
-            self.pending_here
+            self.unrecorded_pending
                 .retain(|id| replication.stores().originals.holds(id));
-            records::record(replication, &self.pending_here, &[]).await?;
+            records::record(replication, &self.unrecorded_pending, &[]).await?;
         }
-        self.pending_here.clear();
+        self.unrecorded_pending.clear();
         Ok(())
     }
 }

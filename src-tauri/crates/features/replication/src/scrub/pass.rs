@@ -1,4 +1,6 @@
-//! The progress of a scrub pass, saved in a file so that it continues after a restart.
+//! The progress of the scrub, and when its next pass is due. A pass over a large library takes hours, so the progress
+//! is saved in a file and the pass continues after a restart. The names of the fields of [`Pass`] are that file's
+//! format.
 
 use std::collections::BTreeSet;
 
@@ -10,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::Replication;
 
-/// A full check of everything on this device.
+/// The state of the running or the latest pass, which is one full check of everything on this device.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct Pass {
@@ -20,14 +22,15 @@ pub(super) struct Pass {
     since_ms: i64,
     /// Whether a pass is running. The other fields describe it, or else the latest one.
     running: bool,
-    /// The block up to which it checks.
+    /// The last block that the pass covers: the catalogue's height when the pass began.
     pub(super) height: Height,
-    /// The block up to which it has checked so far.
+    /// The last block that the pass has checked so far.
     pub(super) looked_at: Height,
     /// Number of hashed originals.
     pub(super) checked: u64,
     /// Number of repaired originals and previews.
     pub(super) repaired: u64,
+    /// The originals that are damaged or missing and could not be replaced.
     missing: BTreeSet<FileHash>,
 }
 
@@ -38,28 +41,27 @@ pub struct Status {
     pub running: bool,
     /// When the latest pass finished, in Unix milliseconds. `None` before the first.
     pub finished_ms: Option<i64>,
-    /// Number of originals hashed in it.
+    /// Number of originals hashed in the pass.
     pub checked: u64,
     /// Number of repaired originals and previews.
     pub repaired: u64,
-    /// Number of originals that are damaged or missing here and for which no other copy is
-    /// available.
+    /// Number of originals that are damaged or missing here and for which no other copy is available.
     pub missing: u64,
 }
 
 impl Pass {
-    /// Reads the progress that the last run of the program saved. A new library has just hashed
-    /// everything that it holds, so it starts with the wait.
+    /// Reads the saved progress. Without any, the wait for the first pass begins now, because a new library has just
+    /// hashed everything that it holds.
     pub(super) fn read(replication: &Replication) -> Self {
-        let kept = StateFile::json(replication.layout().scrub()).read_cache();
-        kept.unwrap_or_else(|| Self {
+        let saved = StateFile::json(replication.layout().scrub()).read_cache();
+        saved.unwrap_or_else(|| Self {
             since_ms: now_ms(),
             ..Self::default()
         })
     }
 
     /// Saves and publishes the progress.
-    pub(super) fn keep(&self, replication: &Replication) -> Result<()> {
+    pub(super) fn save(&self, replication: &Replication) -> Result<()> {
         let saved = StateFile::json(replication.layout().scrub()).write(self);
         replication.state.scrub.send_replace(self.status());
         saved
@@ -68,7 +70,8 @@ impl Pass {
     /// Whether a pass is running, or the latest one finished long enough ago.
     pub(super) fn is_due(&self, now_ms: i64, every: Span) -> bool {
         let every_ms = i64::try_from(every.duration().as_millis()).unwrap_or(i64::MAX);
-        // If the clock was set back by a year, the next pass is not delayed by a year.
+        // A start in the future makes the pass due. Otherwise a clock that was set back by a year would delay it by a
+        // year.
         let since = now_ms.saturating_sub(self.since_ms);
         self.running || !(0..every_ms).contains(&since)
     }
@@ -86,7 +89,7 @@ impl Pass {
         }
     }
 
-    pub(super) fn misses(&mut self, id: FileHash) {
+    pub(super) fn add_missing(&mut self, id: FileHash) {
         self.missing.insert(id);
     }
 
@@ -94,7 +97,9 @@ impl Pass {
         self.missing.iter().copied().collect()
     }
 
+    /// Ends the running pass, and begins the wait for the next.
     pub(super) fn end(&mut self, now_ms: i64) {
+        debug_assert!(self.running, "a pass ends only after it has begun");
         self.running = false;
         self.finished_ms = Some(now_ms);
         self.since_ms = now_ms;
