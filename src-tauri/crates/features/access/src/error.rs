@@ -1,4 +1,5 @@
-//! Why access is refused, or cannot be changed.
+//! The errors of this crate. Some refuse a credential, such as a wrong password. The others reject a change, such as a
+//! new token whose name is taken. [`AccessError::code`] tells the two kinds apart.
 
 use kinfolio_catalog::settings::TOKEN_NAME_CHARS_MAX;
 use kinfolio_core::error::{Code, LibraryError};
@@ -6,7 +7,7 @@ use kinfolio_core::error::{Code, LibraryError};
 /// Why access is refused, or cannot be changed.
 #[derive(Debug, thiserror::Error)]
 pub enum AccessError {
-    /// No device knows this token.
+    /// This device does not know the token, or the token was revoked.
     #[error(
         "this token is not valid for this library, or was revoked: use the one in the library's file api-token, or \
         create one with `kinfolio tokens add`"
@@ -15,15 +16,15 @@ pub enum AccessError {
     /// The token has expired.
     #[error("the token {name:?} has expired: create a new one with `kinfolio tokens add`")]
     Expired {
-        /// Its name.
+        /// The token's name.
         name: String,
     },
-    /// The password is another one, or there is none.
+    /// The password is wrong, or the household has none.
     #[error(
         "this is not the household's password: try again, or set one with `kinfolio password set`"
     )]
     WrongPassword,
-    /// The sign-in code is unknown.
+    /// The sign-in code is unknown, used or expired.
     #[error("this sign-in code was used already or has expired: show a new one")]
     WrongCode,
     /// The session has ended.
@@ -57,7 +58,8 @@ pub enum AccessError {
 }
 
 impl AccessError {
-    /// The kind of error with its stable name; `None` if access is refused.
+    /// The kind of error with its stable name. `None` if a credential was refused, which the caller reports as a failed
+    /// sign-in.
     pub fn code(&self) -> Option<Code> {
         Some(match self {
             Self::WrongToken
@@ -74,6 +76,8 @@ impl AccessError {
     }
 }
 
+/// The fewest characters that a password may have, after normalisation.
 pub(crate) const CHARS_MIN: usize = 8;
 
+/// The most characters that a password may have, after normalisation.
 pub(crate) const CHARS_MAX: usize = 200;

@@ -1,5 +1,14 @@
-//! Who may use the library over the network: the admin token, named tokens, the household's password, and the browsers
-//! that are signed in. Does not know how a request carries these.
+//! Decides who may use the library over the network, and with which scope. The crate `http-access` takes credentials
+//! out of requests and calls this crate, which knows nothing about HTTP.
+//!
+//! There are three kinds of [`Credential`]:
+//!
+//! - Each device has its own admin token in a file (`admin_token.rs`).
+//! - Named tokens are for programs and phones, and work on all devices of the household ([`tokens`]).
+//! - The household's password is for people ([`password`]).
+//!
+//! Checking a credential gives a [`Grant`]. A browser exchanges its grant for a session ([`sessions`]). The crate also
+//! keeps what must stay out of the ledger, such as the password's hash ([`secrets`]).
 
 mod admin_token;
 mod device_record;
@@ -24,13 +33,14 @@ pub use kinfolio_catalog::settings::{Scope, TokenHash};
 
 /// What a library keeps in memory about access.
 struct State {
+    /// `None` until the token is first needed or another file is chosen for it.
     admin_token: Mutex<Option<admin_token::AdminToken>>,
     record: device_record::DeviceRecord,
     tokens: tokens::Cache,
     codes: sessions::Codes,
 }
 
-/// Who may use an open library; clones share it.
+/// The handle of this feature for one open library. Clones share its state.
 #[derive(Clone, derive_more::Deref)]
 pub struct Access {
     #[deref]
@@ -40,7 +50,7 @@ pub struct Access {
 }
 
 impl Access {
-    /// In a process that `is_node`, this starts to fetch the secrets of other devices.
+    /// Creates the handle. If `is_node` is set, this also starts the worker that fetches the secrets of other devices.
     pub fn start(core: Core, secrets: Arc<Secrets>, is_node: bool) -> Self {
         let state = Arc::new(State {
             admin_token: Mutex::default(),
@@ -67,16 +77,16 @@ pub enum Credential {
     AdminToken,
     /// A named token.
     Token(TokenHash),
-    /// The household's password, with a number that changes with it.
+    /// The household's password, with the [`password::version`] that it had when it was checked.
     Password(i64),
 }
 
 /// What somebody may do, and why.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Grant {
-    /// It ends when this is no longer valid.
+    /// The credential behind the grant. The grant ends when this credential is revoked or replaced.
     pub credential: Credential,
-    /// What it allows.
+    /// What the grant allows.
     pub scope: Scope,
 }
 
@@ -88,10 +98,9 @@ impl Grant {
     };
 }
 
-/// What a token allows, whether it is the admin's or a named one.
-///
+/// Checks the admin token or a named token, and returns what it allows.
 /// # Errors
-/// It is unknown, revoked or expired, or the catalogue cannot be read.
+/// The token is unknown, revoked or expired, or the admin token's file or the catalogue cannot be read.
 pub fn check_token(access: &Access, given: &str) -> Result<Grant, AccessError> {
     if admin_token::get(access)?.accepts(given) {
         return Ok(Grant::ADMIN);

@@ -1,4 +1,7 @@
-//! The household's password, with which people sign in. Only its Argon2id hash is kept, among the household's secrets.
+//! The household's password, with which people sign in at a browser. It gives the scope `Edit`, never `Admin`.
+//!
+//! Only its Argon2id hash is kept, among the household's secrets (`secrets.rs`), so the password works on every device.
+//! Links with a password of their own use [`hashed`] and [`is_right`] too.
 
 use argon2::password_hash::{PasswordHash, SaltString};
 use argon2::{Argon2, PasswordHasher, PasswordVerifier};
@@ -11,18 +14,19 @@ use unicode_normalization::UnicodeNormalization;
 use crate::error::{AccessError, CHARS_MAX, CHARS_MIN};
 use crate::{Access, Credential, Grant, Scope, secrets};
 
-/// Each hash takes 19 MiB and a processor, so they are computed one at a time.
+/// Each hash takes 19 MiB and a processor, so hashes are computed one at a time. Otherwise a flood of sign-in attempts
+/// could exhaust the memory.
 static HASHING: PerProcess<Semaphore> = PerProcess::new(|| Semaphore::new(1));
 
-/// A number that changes with the password; `None` if the household has none.
+/// A number that changes whenever the password does, or `None` if the household has no password. A session contains
+/// this number, and so ends with the password.
 pub fn version(access: &Access) -> Option<i64> {
     secrets::get(access, secrets::PASSWORD).map(|secret| secret.written_ms)
 }
 
-/// Sets or removes the password. Browsers that signed in with the earlier one are signed out.
-///
+/// Sets the password, or removes it with `None`. Browsers that signed in with the earlier password are signed out.
 /// # Errors
-/// It is too short or too long, or cannot be stored.
+/// The password is too short or too long, or cannot be stored.
 pub async fn set(access: &Access, password: Option<&str>) -> Result<(), AccessError> {
     let hash = match password {
         None => None,
@@ -31,10 +35,9 @@ pub async fn set(access: &Access, password: Option<&str>) -> Result<(), AccessEr
     Ok(secrets::set(access, secrets::PASSWORD, hash).await?)
 }
 
-/// What this password allows.
-///
+/// Checks `given` against the household's password, and returns what that allows.
 /// # Errors
-/// It is not the household's.
+/// [`AccessError::WrongPassword`], also if the household has no password.
 pub async fn check(access: &Access, given: &str) -> Result<Grant, AccessError> {
     let secret = secrets::get(access, secrets::PASSWORD).ok_or(AccessError::WrongPassword)?;
     let grant = Grant {
@@ -47,7 +50,7 @@ pub async fn check(access: &Access, given: &str) -> Result<Grant, AccessError> {
         .ok_or(AccessError::WrongPassword)
 }
 
-/// The hash of a new password.
+/// Checks the length of a new password, and returns its salted hash as a PHC string.
 pub async fn hashed(access: &Access, password: &str) -> Result<String, AccessError> {
     let password = normalised(password).ok_or(AccessError::BadPassword)?;
     let _hashing = HASHING.acquire().await;
@@ -58,14 +61,14 @@ pub async fn hashed(access: &Access, password: &str) -> Result<String, AccessErr
         .ok_or(AccessError::BadPassword)
 }
 
-/// Whether a password has this hash.
+/// Whether `given` matches a hash from [`hashed`]. No password matches a hash that cannot be parsed.
 pub async fn is_right(access: &Access, hash: String, given: &str) -> Result<bool> {
     let Some(given) = normalised(given) else {
         return Ok(false);
     };
     let hashing = HASHING.acquire().await;
     let is_right = access.tasks().blocking(move || {
-        // The caller may be gone before this ends.
+        // The permit moves into the thread, because the hashing goes on even if the caller stops waiting.
         let _hashing = hashing;
         let verify = |hash| Argon2::default().verify_password(given.as_bytes(), &hash);
         Ok(PasswordHash::new(&hash).and_then(verify).is_ok())
@@ -73,7 +76,8 @@ pub async fn is_right(access: &Access, hash: String, given: &str) -> Result<bool
     is_right.await
 }
 
-/// Keyboards write an umlaut as one character or as two. `None` if no password has this length.
+/// The password in Unicode's form NFKC, because keyboards write an umlaut as one character or as two. `None` if it is
+/// too short or too long.
 fn normalised(password: &str) -> Option<String> {
     let password: String = password.nfkc().take(CHARS_MAX + 1).collect();
     (CHARS_MIN..=CHARS_MAX)

@@ -1,8 +1,12 @@
-//! The household's secrets: the hash of its password, the key of its certificates, and webhooks.
+//! The household's secrets, such as the hash of its password, the key of its certificates, and its webhooks. They are a
+//! map from names to texts, which all devices share.
 //!
-//! The ledger is copied to backups and never forgets, so they stay out of it. Each device keeps them in a file, and
-//! fetches the files of the other members over TLS. Of two values with one name, the later one stays. The ledger only
-//! records that something has changed.
+//! The ledger is copied to backups and never forgets. If the secrets were in it, whoever found an old backup disk would
+//! have the certificate's key. So each device keeps them in a file, and the worker `Fetching` merges the files of the
+//! other members into it over TLS. The ledger only records that something has changed.
+//!
+//! Of two values with one name, the one that was written later wins. A removed secret stays as an entry without a
+//! value. Otherwise a PC that was off would bring the old value back.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -28,63 +32,69 @@ use tokio::sync::watch;
 
 use crate::Access;
 
-/// The hash of the household's password.
+/// The name of the secret with the hash of the household's password.
 pub(crate) const PASSWORD: &str = "password";
 
 /// The names of the root certificates begin with this.
 pub const CERTIFICATES: &str = "root-certificate/";
 
-/// Part of what signs the sessions on every device, so a new value ends all of them. It is written after a theft,
-/// and divides the other secrets into earlier and later ones, whatever the clocks say.
+/// The name of a secret that is written when a theft is reported. Its value goes into the signature of sessions on
+/// every device, so a new value ends all of them. Its time also divides the other secrets into those from before and
+/// after the theft, whatever the clocks say (see [`is_before_theft`]).
 pub const SESSIONS: &str = "sessions";
 
-/// The time of a secret whose value is lost. Any other value replaces it.
+/// The time of the placeholder for a password that was lost with the file. Any real entry is later and replaces it.
 const UNKNOWN_MS: i64 = i64::MIN;
 
 /// Maximum size of another device's secrets.
 const BYTES_MAX: usize = 4 << 20;
 
-/// Time limit for fetching them.
+/// The time limit for fetching one device's secrets.
 const TIMEOUT: Duration = Duration::from_secs(10);
 
-/// How often they are fetched if nothing is known to have changed.
+/// How often the secrets are fetched if nothing is known to have changed.
 const INTERVAL: Duration = Duration::from_secs(600);
 
-/// The same while the ledger cannot say so. A revoked token depends on it.
+/// How often they are fetched while there is no majority, and so no block can announce a change. The revocation of a
+/// token then travels as a secret (`tokens.rs`), and must arrive quickly.
 const INTERVAL_WITHOUT_QUORUM: Duration = Duration::from_millis(700);
 
 /// A secret. It has no `Debug`, so that it cannot be logged.
 #[derive(Clone)]
 pub struct Secret {
-    /// Its text.
+    /// The secret's text.
     pub value: String,
-    /// When it was written, in Unix milliseconds. Later than the value that it replaced, whatever the clock says.
+    /// When the secret was written, in Unix milliseconds. This is later than the time of the value that it replaced,
+    /// even if the clock is behind.
     pub written_ms: i64,
 }
 
-/// Ordered so that the greater one stays.
+/// A stored value. Of two entries the greater one wins, so the order of the fields matters: the time decides, and the
+/// value breaks a tie in the same way on every device.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 struct Entry {
     written_ms: i64,
-    /// `None` if it was removed. A damaged file that lacks the field must not be read so.
+    /// `None` if the secret was removed. `deserialize_with` makes the field mandatory, so that a damaged file which
+    /// lacks it is not read as a removal.
     #[serde(deserialize_with = "Option::deserialize")]
     value: Option<String>,
 }
 
 type Entries = BTreeMap<String, Entry>;
 
-/// This device's copy.
+/// This device's copy of the household's secrets.
 pub struct Secrets {
     file: StateFile<Entries>,
     entries: Mutex<Entries>,
-    /// Locked while the file is written.
+    /// Is locked during a whole change, so that changes cannot overwrite each other while readers go on.
     writing: Mutex<()>,
     changes: watch::Sender<()>,
 }
 
 impl Secrets {
-    /// If the file is lost or damaged, the other devices have its content. It may have had a password. So no password
-    /// is right until one of them tells, or a person sets or removes it.
+    /// Reads this device's file. A damaged file may have held a password, and starting without one would unlock the
+    /// hidden photos. So the password becomes a placeholder that nothing matches, until another device sends its
+    /// secrets or a person sets or removes the password.
     pub fn read(path: PathBuf) -> Result<Self> {
         let file = StateFile::json(path);
         let entries = match file.read() {
@@ -106,7 +116,7 @@ impl Secrets {
         })
     }
 
-    /// What other members fetch.
+    /// The secrets as the file that other members fetch. The placeholder for a lost password is left out.
     pub fn serve(&self) -> OpenedFile {
         let mut entries = self.entries.lock().clone();
         entries.retain(|_, entry| entry.written_ms != UNKNOWN_MS);
@@ -117,7 +127,7 @@ impl Secrets {
         }
     }
 
-    /// Blocks until the change is on disk.
+    /// Applies `change`, and blocks until the result is on disk. Readers see the result only after that.
     fn change(&self, change: impl FnOnce(&mut Entries)) -> Result<()> {
         let _writing = self.writing.lock();
         let mut entries = self.entries.lock().clone();
@@ -135,6 +145,7 @@ fn encode(entries: &Entries) -> Vec<u8> {
     serde_json::to_vec(entries).unwrap_or_default()
 }
 
+/// Keeps the greater entry for each name. The result does not depend on the order in which devices meet.
 fn merge(entries: &mut Entries, others: Entries) {
     for (name, other) in others {
         if entries.get(&name).is_none_or(|own| *own < other) {
@@ -143,17 +154,17 @@ fn merge(entries: &mut Entries, others: Entries) {
     }
 }
 
-/// Whether this device has lost its secrets, and nobody has told it the password since.
+/// Whether this device has lost its secrets, and has not got the password from another device or a person since.
 pub fn is_password_unknown(access: &Access) -> bool {
     get(access, PASSWORD).is_some_and(|secret| secret.written_ms == UNKNOWN_MS)
 }
 
-/// Tells when the secrets on this device change.
+/// A receiver that is notified whenever the secrets on this device change.
 pub fn watch(access: &Access) -> watch::Receiver<()> {
     access.secrets.changes.subscribe()
 }
 
-/// The secret with this name.
+/// The secret with this name. `None` if it was never set or was removed.
 pub fn get(access: &Access, name: &str) -> Option<Secret> {
     let Entry { written_ms, value } = access.secrets.entries.lock().get(name)?.clone();
     value.map(|value| Secret { value, written_ms })
@@ -171,7 +182,7 @@ pub fn all(access: &Access, prefix: &str) -> BTreeMap<String, Secret> {
     entries.iter().filter_map(secret).collect()
 }
 
-/// Whether a stolen device may know a secret that was written at this time.
+/// Whether a secret with this time was written before the last reported theft, so that the stolen device may know it.
 pub fn is_before_theft(access: &Access, written_ms: i64) -> bool {
     get(access, SESSIONS).is_some_and(|theft| written_ms < theft.written_ms)
 }
@@ -181,22 +192,24 @@ pub fn is_before_theft(access: &Access, written_ms: i64) -> bool {
 /// # Errors
 /// It cannot be stored on this device.
 pub async fn set(access: &Access, name: &str, value: Option<String>) -> Result<()> {
-    let here = access.clone();
+    let handle = access.clone();
     let name = name.to_owned();
     let write = move |entries: &mut Entries| {
+        // The new entry must be later than the one that it replaces and than the last theft, even if this device's
+        // clock is behind. The entry for a theft must be later than all entries.
         let earlier = entries
             .iter()
             .filter(|(other, _)| **other == name || *other == SESSIONS || name == SESSIONS);
-        let after = earlier
-            .map(|(_, one)| one.written_ms.saturating_add(1))
+        let earliest_ms = earlier
+            .map(|(_, entry)| entry.written_ms.saturating_add(1))
             .max()
             .unwrap_or(0);
-        let written_ms = now_ms().max(after);
+        let written_ms = now_ms().max(earliest_ms);
         entries.insert(name, Entry { written_ms, value });
     };
     access
         .tasks()
-        .blocking(move || here.secrets.change(write))
+        .blocking(move || handle.secrets.change(write))
         .await?;
     if let Err(error) = announce(access).await {
         tracing::info!(%error, "the other devices get a changed secret later");
@@ -215,6 +228,7 @@ pub async fn remove_all(access: &Access, prefix: &str) -> Result<()> {
     Ok(())
 }
 
+/// Records a new random `secrets_version` in the ledger, which makes the other devices fetch the secrets.
 async fn announce(access: &Access) -> Result<()> {
     // Devices that join later fetch all secrets anyway.
     if !access.belongs() || access.node().status().members.len() < 2 {
@@ -231,8 +245,8 @@ async fn announce(access: &Access) -> Result<()> {
 /// Fetches the secrets of each member when it connects, and when the ledger says that they have changed.
 #[derive(Default)]
 pub(crate) struct Fetching {
-    /// The version for which each reachable member was asked, and when.
-    asked: BTreeMap<DeviceId, (u64, tokio::time::Instant)>,
+    /// For each reachable member whose secrets were fetched: the `secrets_version` at that time, and when it was.
+    fetched: BTreeMap<DeviceId, (u64, tokio::time::Instant)>,
 }
 
 impl Worker<Access> for Fetching {
@@ -254,12 +268,13 @@ impl Worker<Access> for Fetching {
         } else {
             INTERVAL_WITHOUT_QUORUM
         };
-        self.asked.retain(|device, (known, when)| {
-            members.contains(device) && *known == version && when.elapsed() < interval
+        // A member without an entry is asked below.
+        self.fetched.retain(|device, (fetched_version, when)| {
+            members.contains(device) && *fetched_version == version && when.elapsed() < interval
         });
         let mut next = Next::Within(interval);
         for device in members {
-            if self.asked.contains_key(&device) {
+            if self.fetched.contains_key(&device) {
                 continue;
             }
             let Ok(Some(others)) =
@@ -268,18 +283,20 @@ impl Worker<Access> for Fetching {
                 next = Next::Retry;
                 continue;
             };
-            let here = access.clone();
-            let store = move || here.secrets.change(|entries| merge(entries, others));
+            let handle = access.clone();
+            let store = move || handle.secrets.change(|entries| merge(entries, others));
             access.tasks().blocking(store).await?;
-            self.asked
+            self.fetched
                 .insert(device, (version, tokio::time::Instant::now()));
         }
         Ok(next)
     }
 }
 
+/// Downloads and parses a device's secrets. `None` after any failure.
 async fn fetch(node: &Node, device: DeviceId) -> Option<Entries> {
     let kind = FileKind::Secrets;
+    // A device has only one such file, so the id has no meaning.
     let id = [0; 32];
     let opened = node.fetch(device, kind.file(id), 0).await;
     let mut pieces = opened.ok()?.pieces;

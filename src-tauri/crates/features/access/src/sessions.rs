@@ -1,7 +1,10 @@
-//! Sessions of browsers, and the codes with which a signed-in person signs in another browser.
+//! The sessions of signed-in browsers, and the one-time codes with which a signed-in person signs in another browser.
 //!
-//! A session is a text that this device has signed, so it survives a restart. It names the credential that began it,
-//! and ends with that.
+//! A session is the text `<id>.<expiry>.<scope>.<credential>.<signature>`. This device signs it and does not store it,
+//! so it survives a restart, and works only at this device.
+//!
+//! A session names the credential that began it, and that credential is checked again on every request. Otherwise a
+//! tablet that signed in with a token would keep its access for a month after the token was revoked.
 
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -21,13 +24,13 @@ pub const LIFETIME: Duration = Duration::from_secs(30 * 24 * 60 * 60);
 /// How long a sign-in code works.
 pub const CODE_LIFETIME: Duration = Duration::from_secs(5 * 60);
 
-/// Unused codes; more replace the oldest.
+/// How many unused codes are kept. A further code replaces the oldest.
 const CODES_MAX: usize = 32;
 
-/// Sessions that were ended one by one; with more, all are ended.
+/// How many sessions are remembered as signed out. Above that, all sessions are ended, which empties the list.
 const SIGNED_OUT_MAX: usize = 10_000;
 
-/// A session has the position of its scope here, so new scopes go to the end.
+/// A session stores its scope as an index into this list, so new scopes must go to the end.
 const SCOPES: [Scope; 7] = [
     Scope::Metrics,
     Scope::Read,
@@ -38,12 +41,14 @@ const SCOPES: [Scope; 7] = [
     Scope::Family,
 ];
 
-/// Unused sign-in codes by their hash, the oldest first.
+/// The hashes of the unused sign-in codes, each with its expiry and its grant, the oldest first.
 #[derive(Default)]
 pub(crate) struct Codes(Mutex<VecDeque<(TokenHash, Deadline, Grant)>>);
 
+/// The parsed text of a session.
 struct Session {
     id: String,
+    /// When the session expires, in Unix milliseconds.
     end_ms: i64,
     grant: Grant,
 }
@@ -54,6 +59,10 @@ struct Session {
 /// The admin token cannot be read.
 pub fn begin(access: &Access, grant: Grant) -> Result<String> {
     let end_ms = now_ms().saturating_add_unsigned(LIFETIME.as_secs() * 1000);
+    debug_assert!(
+        SCOPES.contains(&grant.scope),
+        "every scope needs a position in SCOPES"
+    );
     let scope = SCOPES
         .iter()
         .position(|scope| *scope == grant.scope)
@@ -71,10 +80,9 @@ pub fn begin(access: &Access, grant: Grant) -> Result<String> {
     Ok(format!("{text}.{}", hex::encode(signature)))
 }
 
-/// What a session allows now.
-///
+/// Verifies the text of a session, and returns what the session allows now.
 /// # Errors
-/// It has ended, or this device never began it.
+/// The session has ended, its credential is no longer valid, or this device never began it.
 pub fn check(access: &Access, text: &str) -> Result<Grant, AccessError> {
     still_valid(access, read(access, text)?.grant)
 }
@@ -82,7 +90,7 @@ pub fn check(access: &Access, text: &str) -> Result<Grant, AccessError> {
 /// Ends a session. Does nothing if it has ended already.
 ///
 /// # Errors
-/// That cannot be recorded.
+/// The device's record cannot be written.
 pub async fn end(access: &Access, text: &str) -> Result<()> {
     let Ok(session) = read(access, text) else {
         return Ok(());
@@ -97,17 +105,18 @@ pub async fn end(access: &Access, text: &str) -> Result<()> {
     save(access).await
 }
 
-/// Ends all sessions with this device.
+/// Ends all sessions with this device, and withdraws its unused sign-in codes.
 ///
 /// # Errors
-/// That cannot be recorded.
+/// The device's record cannot be written.
 pub async fn end_all(access: &Access) -> Result<()> {
     access.state.record.content().end_all_sessions();
     access.state.codes.0.lock().clear();
     save(access).await
 }
 
-/// A code that signs in one browser. That may do what `grant` allows, but is never an admin.
+/// Creates a code that signs in one browser within [`CODE_LIFETIME`]. That browser gets the scope of `grant`, but at
+/// most `Edit`.
 pub fn new_code(access: &Access, grant: Grant) -> String {
     let code = hex::encode(random::<16>());
     let scope = grant.scope.min(Scope::Edit);
@@ -123,24 +132,24 @@ pub fn new_code(access: &Access, grant: Grant) -> String {
     code
 }
 
-/// What a code allows. It works only once.
-///
+/// Uses up a sign-in code, and returns what it allows.
 /// # Errors
-/// It is unknown, used or expired.
+/// The code is unknown, used or expired, or the credential of its creator is no longer valid.
 pub fn take_code(access: &Access, code: &str) -> Result<Grant, AccessError> {
     let hash = tokens::hash(code);
     let taken = {
         let mut codes = access.state.codes.0.lock();
         codes.retain(|(_, deadline, _)| !deadline.has_passed());
-        let at = codes.iter().position(|(known, ..)| *known == hash);
-        at.and_then(|at| codes.remove(at))
+        let index = codes.iter().position(|(known, ..)| *known == hash);
+        index.and_then(|index| codes.remove(index))
     };
     still_valid(access, taken.ok_or(AccessError::WrongCode)?.2)
 }
 
+/// Returns the grant if its credential has not been revoked, replaced or expired.
 fn still_valid(access: &Access, grant: Grant) -> Result<Grant, AccessError> {
     match grant.credential {
-        // The admin token is part of the signature.
+        // Renewing the admin token ends its sessions through their signatures, so there is nothing to check here.
         Credential::AdminToken => Ok(grant),
         Credential::Token(hash) => tokens::scope(access, &hash).map(|_| grant),
         Credential::Password(version) if password::version(access) == Some(version) => Ok(grant),
@@ -148,6 +157,8 @@ fn still_valid(access: &Access, grant: Grant) -> Result<Grant, AccessError> {
     }
 }
 
+/// Parses a session whose signature is right and that has neither expired nor been signed out. Its credential is not
+/// checked.
 fn read(access: &Access, text: &str) -> Result<Session, AccessError> {
     let (text, signature) = text.rsplit_once('.').ok_or(AccessError::SignedOut)?;
     let signature = hex::decode(signature).map_err(|_| AccessError::SignedOut)?;
@@ -175,23 +186,25 @@ fn parse(text: &str) -> Option<Session> {
     Some(Session { id, end_ms, grant })
 }
 
+/// The HMAC that signs a session's text. Three things go into it besides the text, and changing any of them ends the
+/// sessions: the admin token, this device's `generation`, and the household's secret `SESSIONS`.
 fn mac(access: &Access, text: &str) -> Result<Hmac<Sha256>> {
     let key = admin_token::get(access)?;
-    // A theft replaces this, which ends the sessions of all devices.
-    let of_household = secrets::get(access, secrets::SESSIONS).map(|secret| secret.value);
+    // Reporting a theft replaces this secret, which ends the sessions on all devices.
+    let household_secret = secrets::get(access, secrets::SESSIONS).map(|secret| secret.value);
     Ok(Hmac::<Sha256>::new_from_slice(key.secret().as_bytes())
         .expect("HMAC takes keys of any length")
         .chain_update("kinfolio session v3\0")
         .chain_update(&access.state.record.content().generation)
-        .chain_update(of_household.unwrap_or_default())
+        .chain_update(household_secret.unwrap_or_default())
         .chain_update("\0")
         .chain_update(text))
 }
 
 async fn save(access: &Access) -> Result<()> {
-    let here = access.clone();
+    let handle = access.clone();
     access
         .tasks()
-        .blocking(move || here.state.record.save())
+        .blocking(move || handle.state.record.save())
         .await
 }

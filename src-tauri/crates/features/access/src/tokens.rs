@@ -1,4 +1,10 @@
-//! Named tokens. They belong to the household: the ledger records them, so every device accepts them.
+//! Named tokens, with which programs and phones get access with a limited scope.
+//!
+//! The ledger records each token's name, scope, expiry and SHA-256, so every device of the household accepts the token.
+//! The token itself is shown once and is not stored, so a backup does not reveal it.
+//!
+//! Revoking must work without a majority, as when a phone is lost while the second PC is off. So a revocation that
+//! stays pending in the ledger is also written as a secret (`secrets.rs`), which devices pass on whenever they meet.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,19 +22,19 @@ use sha2::{Digest, Sha256};
 use crate::error::AccessError;
 use crate::{Access, Scope, TokenHash, secrets};
 
-/// Scanners for leaked secrets can find tokens by this.
+/// Every named token begins with this, so that scanners for leaked secrets can recognise it.
 const PREFIX: &str = "kf_";
 
 /// The last use of a token is recorded at most this often, in milliseconds.
-const USE_STEP_MS: i64 = 60_000;
+const USE_RECORD_INTERVAL_MS: i64 = 60_000;
 
 /// The tokens, each with whether it is still pending.
 type Tokens = BTreeMap<TokenHash, (NamedToken, bool)>;
 
-/// The tokens of one revision of the catalogue, because every request needs them.
+/// The tokens as of one revision of the catalogue. They are cached because every request needs them.
 #[derive(Default)]
 pub(crate) struct Cache {
-    read: Mutex<Option<(Revision, Arc<Tokens>)>>,
+    cached: Mutex<Option<(Revision, Arc<Tokens>)>>,
     /// Locked while a token is created, so that this device gives a name only once.
     creating: tokio::sync::Mutex<()>,
 }
@@ -40,9 +46,9 @@ pub struct Listed {
     pub hash: TokenHash,
     /// What the ledger records.
     pub token: NamedToken,
-    /// While it is pending, only this device accepts it.
+    /// Whether the token is decided or pending. While it is pending, only this device accepts it.
     pub state: CommitState,
-    /// When it was last used on this device, in Unix milliseconds.
+    /// When the token was last used on this device, in Unix milliseconds.
     pub used_ms: Option<i64>,
 }
 
@@ -55,25 +61,27 @@ pub(crate) fn hash(token: &str) -> TokenHash {
     Sha256::digest(token).into()
 }
 
+/// The household's tokens. They are read again only if the catalogue has changed.
 fn all(access: &Access) -> Result<Arc<Tokens>> {
     let view = access.projection().view();
-    let mut cache = access.state.tokens.read.lock();
+    let mut cache = access.state.tokens.cached.lock();
     match &*cache {
         Some((revision, tokens)) if *revision == view.revision() => Ok(Arc::clone(tokens)),
         _ => {
-            let read = (view.revision(), Arc::new(view.tokens()?));
-            Ok(Arc::clone(&cache.insert(read).1))
+            let cached = (view.revision(), Arc::new(view.tokens()?));
+            Ok(Arc::clone(&cache.insert(cached).1))
         }
     }
 }
 
-/// What a token allows now. Records that it was used.
+/// The scope of the token with this hash, unless it is unknown, revoked or expired. Also records that the token was
+/// used.
 pub(crate) fn scope(access: &Access, hash: &TokenHash) -> Result<Scope, AccessError> {
     let tokens = all(access)?;
     let now = now_ms();
     let known = tokens
         .get(hash)
-        .filter(|_| secrets::get(access, &revocation(hash)).is_none());
+        .filter(|_| secrets::get(access, &revocation_name(hash)).is_none());
     let (token, _) = known.ok_or(AccessError::WrongToken)?;
     if token.expires_ms.is_some_and(|expires| expires <= now) {
         let name = token.name.clone();
@@ -81,11 +89,11 @@ pub(crate) fn scope(access: &Access, hash: &TokenHash) -> Result<Scope, AccessEr
     }
     let mut record = access.state.record.content();
     let used = record.used_ms.entry(hex::encode(hash)).or_default();
-    if used.abs_diff(now) >= USE_STEP_MS.unsigned_abs() {
+    if used.abs_diff(now) >= USE_RECORD_INTERVAL_MS.unsigned_abs() {
         *used = now;
-        let here = access.clone();
+        let handle = access.clone();
         access.tasks().spawn_blocking(move || {
-            if let Err(error) = here.state.record.save() {
+            if let Err(error) = handle.state.record.save() {
                 tracing::warn!(%error, "the last use of a token was not saved");
             }
         });
@@ -93,7 +101,7 @@ pub(crate) fn scope(access: &Access, hash: &TokenHash) -> Result<Scope, AccessEr
     Ok(token.scope)
 }
 
-/// The household's tokens by name, including expired ones.
+/// The household's tokens, sorted by name and including expired ones.
 ///
 /// # Errors
 /// The catalogue cannot be read.
@@ -111,14 +119,14 @@ pub fn list(access: &Access) -> Result<Vec<Listed>> {
         used_ms: record.used_ms.get(&hex::encode(hash)).copied(),
     });
     let mut listed: Vec<_> = listed.collect();
-    listed.sort_by(|one, other| one.token.name.cmp(&other.token.name));
+    listed.sort_by(|left, right| left.token.name.cmp(&right.token.name));
     Ok(listed)
 }
 
-/// Creates a token of 256 random bits. This is the only time that it is known.
-///
+/// Creates a token of 256 random bits, and returns its text and its entry in the list. The text cannot be recovered
+/// later.
 /// # Errors
-/// The name is invalid or taken, there are too many, a device needs an update, or the ledger cannot write.
+/// The name is invalid or taken, there are too many tokens, a device needs an update, or the ledger cannot be written.
 pub async fn create(
     access: &Access,
     name: &str,
@@ -167,12 +175,13 @@ pub async fn create(
     ))
 }
 
-/// Revokes the token with this name: here at once, on other devices when they meet one that knows.
-///
+/// Revokes the token with this name. That takes effect here at once, and on another device when it meets a device that
+/// knows of the revocation.
 /// # Errors
-/// There is none, or the ledger cannot write.
+/// No token has this name, or the ledger cannot be written.
 pub async fn revoke(access: &Access, name: &str) -> Result<CommitState, AccessError> {
     let known = all(access)?;
+    // Two devices can each create a token with the same name while they are apart. All of them are revoked.
     let named = known.iter().filter(|(_, (token, _))| token.name == name);
     let hashes: Vec<_> = named.map(|(hash, _)| *hash).collect();
     if hashes.is_empty() {
@@ -195,17 +204,18 @@ pub async fn revoke_all(access: &Access, hashes: &[TokenHash]) -> Result<CommitS
     let state = write(access, changes.clone()).await?;
     if state == CommitState::Pending {
         for hash in changes.keys() {
-            secrets::set(access, &revocation(hash), Some(String::new())).await?;
+            secrets::set(access, &revocation_name(hash), Some(String::new())).await?;
         }
     }
     Ok(state)
 }
 
-/// The name of a secret that revokes a token. Devices pass secrets on without a majority.
-fn revocation(hash: &TokenHash) -> String {
+/// The name of the secret whose existence revokes a token.
+fn revocation_name(hash: &TokenHash) -> String {
     format!("revoked-token/{}", hex::encode(hash))
 }
 
+/// Records new tokens (`Some`) and revocations (`None`) in the ledger.
 async fn write(access: &Access, tokens: TokenChanges) -> Result<CommitState> {
     let change = SettingsChange {
         tokens,

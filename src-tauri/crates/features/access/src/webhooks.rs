@@ -1,4 +1,5 @@
-//! The household's webhooks, as they are kept among its secrets. Does not know how they are called.
+//! Stores the household's webhooks. Each has a key that signs its calls, so they are kept among the secrets
+//! (`secrets.rs`) and not in the ledger. The crate `webhooks` makes the calls.
 
 use std::collections::BTreeMap;
 
@@ -9,20 +10,21 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Access, secrets};
 
-const SECRETS: &str = "webhook/";
+/// A webhook is stored as JSON in the secret with this prefix and the webhook's name.
+const SECRET_PREFIX: &str = "webhook/";
 
-/// An address that is told of changes.
+/// A URL that gets a request when photos change.
 #[derive(Serialize, Deserialize)]
 pub struct Webhook {
-    /// Random.
+    /// A random id, under which the calling device saves how far it has reported.
     pub id: String,
-    /// What is called.
+    /// The URL that is called.
     pub url: String,
-    /// Signs the calls. In base64.
+    /// The key that signs the calls, in base64.
     pub key: String,
-    /// The device that calls it.
+    /// The id of the one device that makes the calls.
     pub device: String,
-    /// The height at which it was created.
+    /// The height of the ledger when the webhook was created. Only later changes are reported.
     pub height: u64,
 }
 
@@ -32,15 +34,15 @@ impl Webhook {
         BASE64_STANDARD.encode(random::<32>())
     }
 
-    /// Its key in the form of Standard Webhooks.
+    /// The key as the receiver needs it, in the form of the specification Standard Webhooks.
     pub fn secret(&self) -> String {
         format!("whsec_{}", self.key)
     }
 }
 
-/// All webhooks by name.
+/// All webhooks by name. Entries that cannot be parsed are left out.
 pub fn all(access: &Access) -> BTreeMap<String, Webhook> {
-    let all = secrets::all(access, SECRETS).into_iter();
+    let all = secrets::all(access, SECRET_PREFIX).into_iter();
     all.filter_map(|(name, secret)| Some((name, serde_json::from_str(&secret.value).ok()?)))
         .collect()
 }
@@ -51,7 +53,7 @@ pub fn all(access: &Access) -> BTreeMap<String, Webhook> {
 /// It cannot be stored on this device.
 pub async fn set(access: &Access, name: &str, webhook: Option<&Webhook>) -> Result<()> {
     let value = webhook.and_then(|webhook| serde_json::to_string(webhook).ok());
-    secrets::set(access, &format!("{SECRETS}{name}"), value).await
+    secrets::set(access, &format!("{SECRET_PREFIX}{name}"), value).await
 }
 
 /// Gives a new key to each webhook whose key a stolen device may know.
@@ -59,7 +61,7 @@ pub async fn set(access: &Access, name: &str, webhook: Option<&Webhook>) -> Resu
 /// # Errors
 /// As [`set`].
 pub async fn renew_stolen_keys(access: &Access) -> Result<()> {
-    for (name, secret) in secrets::all(access, SECRETS) {
+    for (name, secret) in secrets::all(access, SECRET_PREFIX) {
         if secrets::is_before_theft(access, secret.written_ms)
             && let Ok(webhook) = serde_json::from_str(&secret.value)
         {
