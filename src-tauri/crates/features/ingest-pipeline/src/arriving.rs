@@ -1,5 +1,9 @@
-//! Judges files that arrive by themselves, in a watched folder or from a phone: whether they are photos or videos, and
-//! whether they are complete.
+//! Checks files that nobody imports by hand: those that appear in a watched folder, in a folder in place, or in a
+//! phone's WebDAV inbox.
+//!
+//! Such a file may still be in transfer. An original never changes after its import, so a JPEG that is imported while a
+//! sync client is still writing it would be stored without its end. Callers therefore first ask [`is_temporary`] about
+//! the name, and then [`look_at`] about the content. [`why_left_out`] explains why a file is skipped.
 
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom};
@@ -35,23 +39,25 @@ const TEMPORARY_ENDINGS: [&str; 14] = [
     "~",
 ];
 
+/// How many bytes are read from the start of a file to detect its format, and from its end to find an end marker.
 const HEAD_BYTES: u64 = 4 << 10;
 
-/// The end of a JPEG is searched in this many bytes. A larger one counts as complete.
+/// A JPEG is read into memory to find its end marker. A JPEG above this size is not read, and counts as complete.
 const JPEG_BYTES_MAX: u64 = 100 << 20;
 
-/// What a file is at the moment.
+/// What the content of a file shows at the moment. The answer can change while the file is being written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrival {
-    /// A photo, a video or Apple's edit of one, and nothing shows that its end is missing.
+    /// A photo, a video or an `.AAE` file with Apple's edits, and nothing shows that its end is missing.
     Complete,
-    /// The same, but its format shows that its end is missing.
+    /// A photo, a video or an `.AAE` file whose format shows that its end is missing.
     Incomplete,
-    /// Anything else, or empty.
+    /// Any other file, or an empty file.
     Other,
 }
 
-/// Whether a name is that of a hidden file, of one that is still being written, or of a system's own.
+/// Whether the name belongs to a hidden file (`.a.jpg`), an unfinished file (`a.jpg.part`) or a system file
+/// (`Thumbs.db`). Picasa's hidden folder `.picasaoriginals` is an exception, because it holds the unedited originals.
 pub fn is_temporary(path: &Path) -> bool {
     let name = lowercase_name(path);
     name.starts_with('.') && !kinfolio_metadata::ORIGINALS_FOLDERS.contains(&name.as_str())
@@ -59,6 +65,7 @@ pub fn is_temporary(path: &Path) -> bool {
         || is_passed_over(path, false, |_| false)
 }
 
+/// Whether the name ends with one of the [`TEMPORARY_ENDINGS`].
 pub(crate) fn has_temporary_ending(path: &Path) -> bool {
     let name = lowercase_name(path);
     TEMPORARY_ENDINGS
@@ -66,13 +73,14 @@ pub(crate) fn has_temporary_ending(path: &Path) -> bool {
         .any(|ending| name.ends_with(ending))
 }
 
-/// Why a file is not imported, if it only stands for one that a sync client keeps on its server.
+/// The reason to reject a placeholder, which is a stub for a file that a sync client keeps only on its server. Returns
+/// `None` for other files.
 pub(crate) fn why_placeholder(path: &Path) -> Option<Message> {
     if placeholders::is_of_icloud(path) {
         return Some(messages::ICLOUD_PLACEHOLDER.into());
     }
-    let may_be_one = placeholders::has_placeholder_name(path) || has_media_name(path);
-    let size = may_be_one.then(|| path.metadata().ok())??.len();
+    let may_be_placeholder = placeholders::has_placeholder_name(path) || has_media_name(path);
+    let size = may_be_placeholder.then(|| path.metadata().ok())??.len();
     placeholders::is_placeholder(path, size).then(|| messages::PLACEHOLDER.into())
 }
 
@@ -83,12 +91,13 @@ fn lowercase_name(path: &Path) -> String {
         .to_lowercase()
 }
 
-/// Whether a file is a list that says which of the photos beside it are hidden.
+/// Whether a file is named like iCloud's `Photo Details.csv`, which says which photos in its folder are hidden.
 pub fn is_list_of_photos(path: &Path) -> bool {
-    crate::exports::has_name_of_details(path)
+    crate::exports::has_details_list_name(path)
 }
 
-/// Why a file that has arrived by itself is not imported.
+/// The reason to show for a file that the caller has already decided to skip. This function does not make that
+/// decision, and returns a reason for any path.
 pub fn why_left_out(path: &Path) -> Message {
     if is_passed_over(path, path.is_dir(), Path::exists) {
         return messages::PASSED_OVER.with("name", escaped(path.file_name().unwrap_or_default()));
@@ -96,7 +105,7 @@ pub fn why_left_out(path: &Path) -> Message {
     if let Some(reason) = why_placeholder(path) {
         return reason;
     }
-    let reason = if backups::is_encrypted_part(path) {
+    let reason = if backups::belongs_to_encrypted_backup(path) {
         messages::OF_BACKUP
     } else if is_temporary(path) {
         messages::TEMPORARY
@@ -112,12 +121,15 @@ pub fn why_left_out(path: &Path) -> Message {
     reason.into()
 }
 
-/// Looks at the content of the file at `path`, which is going to be called `name`.
+/// Reads the file at `path` to tell whether it is a photo or video, and whether it is complete.
+///
+/// `name` is the name that the file has for people, which can differ from `path`. Only `.AAE` files are recognised by
+/// their name.
 pub fn look_at(path: &Path, name: &Path) -> io::Result<Arrival> {
     let mut file = File::open(path)?;
     let size = file.metadata()?.len();
-    let sniffed = sniff(&read(&mut file, 0, HEAD_BYTES)?);
-    let end = read(&mut file, size.saturating_sub(HEAD_BYTES), HEAD_BYTES)?;
+    let sniffed = sniff(&read_range(&mut file, 0, HEAD_BYTES)?);
+    let end = read_range(&mut file, size.saturating_sub(HEAD_BYTES), HEAD_BYTES)?;
     let is_complete = match sniffed.format {
         _ if name
             .extension()
@@ -127,7 +139,7 @@ pub fn look_at(path: &Path, name: &Path) -> io::Result<Arrival> {
             find(&end, b"</plist>").is_some()
         }
         _ if sniffed.kind == Kind::File => return Ok(Arrival::Other),
-        Format::Jpeg => size > JPEG_BYTES_MAX || has_jpeg_end(&read(&mut file, 0, size)?),
+        Format::Jpeg => size > JPEG_BYTES_MAX || has_jpeg_end(&read_range(&mut file, 0, size)?),
         Format::Png => find(&end, b"IEND").is_some(),
         _ => {
             file.rewind()?;
@@ -141,24 +153,30 @@ pub fn look_at(path: &Path, name: &Path) -> io::Result<Arrival> {
     })
 }
 
-fn read(file: &mut File, from: u64, length: u64) -> io::Result<Vec<u8>> {
+/// Reads up to `length` bytes, starting at the offset `from`.
+fn read_range(file: &mut File, from: u64, length: u64) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     file.seek(SeekFrom::Start(from))?;
     file.take(length).read_to_end(&mut bytes)?;
     Ok(bytes)
 }
 
-/// The thumbnail in the segments has an end marker too, and phones append data after the picture's.
+/// Whether a JPEG has the end marker of its main picture.
+///
+/// The search starts after the header segments, because the thumbnail in them has an end marker too. The marker need
+/// not be at the end of the file, because phones append data such as a video.
 fn has_jpeg_end(bytes: &[u8]) -> bool {
-    let mut header = 2;
+    // The start marker has 2 bytes, and each segment has 4 bytes of marker and length before its content.
+    let mut header_len = 2;
     let mut has_frame = false;
     for (marker, content) in jpeg::segments(bytes) {
-        header += 4 + content.len();
+        header_len += 4 + content.len();
+        // These are the "start of frame" markers. Without one, the file ends before its main picture.
         has_frame |= matches!(marker, 0xC0..=0xC3 | 0xC9..=0xCB);
     }
     has_frame
         && bytes
-            .get(header..)
+            .get(header_len..)
             .is_some_and(|rest| find(rest, b"\xff\xd9").is_some())
 }
 

@@ -7,10 +7,12 @@ use crate::pipeline::archives::reading;
 
 /// An archive of a Takeout, a JSON file in it, or the name of a file.
 // Inline, so that only the fuzz target compiles the readers for bytes in memory.
+/// Parses arbitrary bytes as a ZIP, as a compressed tar, or else as a Takeout's JSON or file name. Panics if a path in
+/// an archive could lead out of the folder that it is unpacked into.
 #[inline]
 pub fn takeout(bytes: &[u8]) {
     let mut visit = |path: &Path, _, content: Option<&mut dyn Read>| {
-        assert!(path.is_relative() && path.iter().all(|part| part != ".."));
+        assert!(path.is_relative() && path.iter().all(|component| component != ".."));
         content.map_or(Ok(()), |content| {
             io::copy(content, &mut io::sink()).map(drop)
         })

@@ -1,6 +1,9 @@
-//! JSON files of Google Takeout that are imported before or after their photo, because that is in another archive.
+//! Helps to pair a photo of a Google Takeout with its JSON file when the two arrive in different imports.
 //!
-//! This module reads what a file says about its photo, and compares names. The library looks for the files.
+//! A Takeout comes in several archives, and a photo and its JSON can be in different ones. If the family imports one
+//! archive today and the next tomorrow, the photo should still get its date, place and album, whichever file comes
+//! first. This module reads such JSON files and compares names. `ingest/takeout_parts.rs` searches the library with the
+//! results, and `pipeline/earlier.rs` applies them.
 
 use std::collections::HashMap;
 use std::ffi::OsStr;
@@ -14,21 +17,21 @@ use kinfolio_formats::taken::Evidence;
 use kinfolio_formats::takeout::{self, JsonKind, names};
 use kinfolio_metadata::FileHash;
 
-/// Photos in a Takeout have names of at most this length without their extension, in characters.
+/// Takeout cuts the name of a photo to this many characters, not counting the extension.
 const STEM_MAX: usize = 47;
 
-/// What a JSON file says about the photo that it describes.
+/// What is needed to find the photo of a JSON file among the photos of earlier imports.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LateJson {
     /// The names that the photo can have.
     pub names: Vec<String>,
-    /// The folder of the JSON, relative to the imported path. The photo was in one with the same name.
+    /// The folder of the JSON, relative to the imported path. The photo was in a folder with the same name.
     pub folder: String,
     /// The capture time in Google Photos, in Unix milliseconds.
     pub taken_ms: Option<i64>,
 }
 
-/// The photo that a JSON file describes.
+/// A photo in the library that a JSON file describes.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DescribedPhoto {
     /// The photo's id.
@@ -42,7 +45,8 @@ pub struct DescribedPhoto {
 /// The JSON files that earlier imports kept because their photos were not there.
 #[derive(Debug, Default)]
 pub struct EarlierJsons {
-    /// By the name of their folder and their own without `.json`. `None` if several files have both.
+    /// The files by the name of their folder and their own name without `.json`. The value is `None` if several files
+    /// share both names, because nothing then tells which of them describes a photo.
     files: HashMap<(String, String), Option<FileHash>>,
     /// The files about albums, by the name of their folder.
     albums: HashMap<String, FileHash>,
@@ -60,12 +64,12 @@ impl EarlierJsons {
         }
     }
 
-    /// The JSON about the album that this folder is.
+    /// The JSON about the album whose photos are in `folder`.
     pub fn album(&self, folder: &str) -> Option<FileHash> {
         self.albums.get(&folder_name(folder)).copied()
     }
 
-    /// The JSON about the photo with this name in this folder.
+    /// The JSON about the photo named `photo` in `folder`. Returns `None` if there is none, or if several fit.
     pub fn find(&self, folder: &str, photo: &str) -> Option<FileHash> {
         let folder = folder_name(folder);
         let mut names = names::candidates(&names::folded(photo)).into_iter();
@@ -73,7 +77,7 @@ impl EarlierJsons {
     }
 }
 
-/// The normalised last part of a folder's path. The parts of a Takeout have the same folders.
+/// The normalised last component of a folder's path. It is the same in all archives of a Takeout.
 pub fn folder_name(folder: &str) -> String {
     names::folded(folder.rsplit('/').next().unwrap_or_default())
 }
@@ -84,7 +88,8 @@ pub fn is_edited_copy(copy: &str, original: &str) -> bool {
     copy != original && names::candidates(&copy).contains(&original)
 }
 
-/// Whether a file in this folder has the name of the JSON about an album.
+/// Whether a file is named like the JSON about an album. A folder such as `Photos from 2019` is no album, although it
+/// can have such a file.
 pub fn is_about_album(path: &Path, folder: &str) -> bool {
     let name = path.file_name().map(OsStr::to_string_lossy);
     let name = names::folded(&name.unwrap_or_default());
@@ -96,19 +101,22 @@ pub fn album_title(path: &Path) -> Option<String> {
     takeout::album(&read_bounded(path, TAKEOUT_JSON_BYTES_MAX).ok()?, true)
 }
 
-/// Whether a folder is Google's Locked Folder. The JSON of a photo in it may be missing, or in another archive.
+/// Whether a folder is Google's Locked Folder, whose photos are hidden. The folder's name has to decide, because the
+/// JSON of a photo in it may be missing, or in another archive.
 pub fn is_locked_folder(folder: &str) -> bool {
     ["locked folder", "gesperrter ordner"].contains(&folder_name(folder).as_str())
 }
 
-/// Whether a file is the JSON of a photo in the Locked Folder. It has that photo's name and place.
+/// Whether a file is the JSON of a photo in the Locked Folder. Such a file has to be hidden too, because it contains
+/// the photo's name and place.
 pub fn is_hidden(path: &Path) -> bool {
     let details =
         read_bounded(path, TAKEOUT_JSON_BYTES_MAX).and_then(|bytes| takeout::photo(&bytes));
     matches!(details, Ok(Some(details)) if details.hidden)
 }
 
-/// Reads a file if it is such a JSON; returns its content as well.
+/// Reads the Takeout JSON about a photo, and returns its bytes as well. Returns `None` for any other file, and for a
+/// file that cannot be read.
 pub fn read(path: &Path, folder: &str) -> Option<(LateJson, Bytes)> {
     let is_json = path
         .extension()
@@ -136,18 +144,21 @@ pub fn read(path: &Path, folder: &str) -> Option<(LateJson, Bytes)> {
     Some((json, bytes.into()))
 }
 
-/// The names of the photo with this title. Of several photos with one title, the name of the JSON has the number.
-fn names_of(title: &str, json: Option<&str>) -> Vec<String> {
+/// The file names that the photo with this `title` can have: the full name, and the shortened one if it is long.
+///
+/// If several photos have one title, only the name of the JSON has the number: `IMG_1.jpg(2).json` has the title
+/// `IMG_1.jpg`, and describes `IMG_1(2).jpg`.
+fn names_of(title: &str, json_stem: Option<&str>) -> Vec<String> {
     let (stem, extension) = names::split(title);
-    let number = json
+    let number = json_stem
         .and_then(names::numbered)
         .map_or("", |(_, number)| number);
     let cut: String = stem.chars().take(STEM_MAX).collect();
-    let mut all = vec![format!("{stem}{number}{extension}")];
+    let mut photo_names = vec![format!("{stem}{number}{extension}")];
     if cut.len() < stem.len() {
-        all.push(format!("{cut}{number}{extension}"));
+        photo_names.push(format!("{cut}{number}{extension}"));
     }
-    all
+    photo_names
 }
 
 #[cfg(test)]

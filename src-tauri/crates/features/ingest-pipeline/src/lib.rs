@@ -1,8 +1,8 @@
-//! The part of importing that works on files: it walks folders and archives, reads the exports of services and the
-//! databases of other programs, and stores each file with its previews.
+//! The half of importing that works on files: it walks folders and archives, reads the exports of services and the
+//! databases of other programs, and stores each file with its previews. Start reading at [`pipeline`].
 //!
-//! This crate does not depend on the ledger or the catalogue. `kinfolio-ingest` decides about the files and records
-//! them.
+//! This crate does not depend on the ledger or the catalogue. Its caller, `kinfolio-ingest`, decides what each file
+//! becomes in the library, and records it.
 
 pub mod arriving;
 pub mod backups;

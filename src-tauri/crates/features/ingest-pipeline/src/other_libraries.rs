@@ -1,7 +1,13 @@
-//! The databases of digiKam, Lightroom, Shotwell and Apple Photos, and what they say about files. They are read from a
-//! copy, so that nothing is written beside them and their programs can stay open.
+//! Reads albums, tags, people and other details from the databases of digiKam, Lightroom, Shotwell and Apple Photos.
+//! `pipeline/scan.rs` reads each database that an import comes across, and then asks [`Libraries::take_entry`] about
+//! each file.
 //!
-//! The photos of a database are looked for where it says, on the database's own disk, and beside the database.
+//! A database is read from a temporary copy, so that nothing is written beside it and its program can stay open. Its
+//! photos may have moved since, so they are looked for where the database says, on the database's own disk, and beside
+//! the database.
+//!
+//! Only the database of Apple Photos says which of its photos are hidden. If that database cannot be read, all files of
+//! its library are hidden until a person decides.
 
 mod apple;
 mod database;
@@ -28,54 +34,58 @@ pub(crate) use apple::id_of as apple_id_of;
 use database::Database;
 use tag_tree::TagTree;
 
-/// The databases among the paths of an import.
+/// What the databases of other programs say about the files of one import.
 #[derive(Default)]
 pub(crate) struct Libraries {
-    /// The files that were not met yet, by canonical path.
+    /// The details of the files that the scan has not reached yet, by canonical path.
     by_path: HashMap<PathBuf, LibraryEntry>,
-    /// From Apple Photos, by the id with which the names of a photo's files begin.
+    /// The details from Apple Photos, by the UUID with which the names of a photo's files begin.
     by_id: HashMap<String, LibraryEntry>,
-    /// What cannot be imported, with the reason.
-    pub(crate) faults: Vec<(String, Message)>,
-    /// What they list outside of the source, with the reason.
+    /// The databases and listed photos that cannot be imported, each with the reason.
+    pub(crate) rejections: Vec<(String, Message)>,
+    /// The listed photos that are left out because they are not within the imported paths, each with the reason.
     pub(crate) elsewhere: Vec<(String, Message)>,
+    /// The databases that were opened, so that each is read only once.
     opened: HashSet<PathBuf>,
     /// The libraries of Apple Photos whose database cannot be read.
     in_doubt: Vec<PathBuf>,
-    /// The libraries of Apple Photos that were read for only some of their photos.
+    /// The libraries of Apple Photos that were read because some of their files are imported, but not the whole
+    /// library.
     partly_read: HashSet<PathBuf>,
-    /// The ids of the named photos, while a library of Apple Photos is read only for those.
+    /// While such a library is being read: the ids of the imported photos. Only these are reported if they are missing.
     named_ids: Option<HashSet<String>>,
 }
 
-/// Files that are looked for to recognise the folder of a collection.
+/// How many of a database's files are looked for to recognise the folder that has its photos.
 const SAMPLES: usize = 50;
 
-/// Reads a database, which is in the given folder.
+/// Reads an open database into [`Libraries`]. The path is the folder of the database's file.
 type Reader<T> = fn(&mut Libraries, &Database, &Path) -> rusqlite::Result<T>;
 
 type Failure = Box<dyn std::error::Error>;
 
 impl Libraries {
-    /// Reads the databases that are among `paths` or near their top. For one that is given by itself, the folders of
-    /// its photos are added.
+    /// Reads the databases that are among `paths`, or in a folder up to two levels below one of them. If a path is
+    /// itself a database, the folders with its photos are added to `paths`. Copies of databases are made in `scratch`.
     pub(crate) fn read(paths: &mut Vec<PathBuf>, scratch: &Path) -> Self {
-        let mut all = Self::default();
+        let mut libraries = Self::default();
         for path in std::mem::take(paths) {
             if let Some(read) = reader(&path).filter(|_| path.is_file()) {
-                let faults = all.faults.len();
-                let folders = all.open(&path, scratch, read);
-                let is_counted = match &folders {
+                let rejections_before = libraries.rejections.len();
+                let folders = libraries.open(&path, scratch, read);
+                // Each file must get exactly one result. The database's path is dropped if the walk will find it in the
+                // added folders, or if it is digiKam's and has just been rejected.
+                let is_accounted_for = match &folders {
                     Some(folders) => is_in(&path, folders),
-                    None => all.faults.len() > faults && is_of_digikam(&path),
+                    None => libraries.rejections.len() > rejections_before && is_of_digikam(&path),
                 };
                 paths.extend(folders.into_iter().flatten());
-                if is_counted {
+                if is_accounted_for {
                     continue;
                 }
             }
-            // A database can describe the folders beside its own, which the search may reach first.
-            let near = walkdir::WalkDir::new(&path)
+            // A database can describe folders beside its own, which the walk may reach first. So it is read in advance.
+            let nearby_folders = walkdir::WalkDir::new(&path)
                 .max_depth(2)
                 .into_iter()
                 .filter_entry(|entry| {
@@ -87,17 +97,18 @@ impl Libraries {
                                 Path::exists,
                             )
                 });
-            near.flatten()
-                .for_each(|folder| all.read_in(folder.path(), scratch));
+            nearby_folders
+                .flatten()
+                .for_each(|folder| libraries.read_in(folder.path(), scratch));
             paths.push(path);
         }
-        all.read_around(paths, scratch);
-        all
+        libraries.read_enclosing_apple_libraries(paths, scratch);
+        libraries
     }
 
-    /// Reads the libraries of Apple Photos that some of the paths are inside of. Without its database, a photo would
-    /// lack its name and albums, and a hidden one would be shown.
-    fn read_around(&mut self, paths: &[PathBuf], scratch: &Path) {
+    /// Reads each library of Apple Photos that contains one of the `paths`. Without its database, a photo would lack
+    /// its name and albums, and a hidden photo would be shown.
+    fn read_enclosing_apple_libraries(&mut self, paths: &[PathBuf], scratch: &Path) {
         let mut named = BTreeMap::<PathBuf, HashSet<String>>::new();
         for path in paths.iter().filter_map(|path| fs::canonicalize(path).ok()) {
             if let Some(library) = apple_library_around(&path, Path::exists) {
@@ -111,24 +122,26 @@ impl Libraries {
         }
     }
 
-    /// Reads the library of Apple Photos that a link in an imported folder leads into, if it does.
+    /// Reads the library of Apple Photos that contains `target`, if there is one. `target` is the canonical path that a
+    /// symbolic link leads to.
     pub(crate) fn read_behind_link(&mut self, target: &Path, scratch: &Path) {
         if let Some(library) = apple_library_around(target, Path::exists) {
             self.read_partly(library, HashSet::new(), scratch);
         }
     }
 
-    /// What Apple Photos calls the photo of a file in its library, whose own name is only an id.
+    /// The name that Apple Photos shows for the photo of `file`. The file's own name is only a UUID.
     pub(crate) fn name_in_apple_photos(&mut self, file: &Path, scratch: &Path) -> Option<String> {
         let file = fs::canonicalize(file).ok()?;
         self.read_behind_link(&file, scratch);
         self.by_id.get(apple_id_of(&file)?)?.name.clone()
     }
 
-    /// Learns the details of all photos of a library, and reports what is missing only for those with these ids.
+    /// Reads the details of all photos in a library of Apple Photos, but reports missing originals only for `ids`.
     fn read_partly(&mut self, library: &Path, ids: HashSet<String>, scratch: &Path) {
         if self.partly_read.insert(library.to_owned()) {
-            // The search may still come to the whole library, and then has to report on all of its photos.
+            // The database must not count as opened. The walk may still reach the whole library, and then has to report
+            // on all of its photos.
             let opened = self.opened.clone();
             self.named_ids = Some(ids);
             self.read_apple(library, scratch);
@@ -136,7 +149,7 @@ impl Libraries {
         }
     }
 
-    /// Reads the database that a folder has, if any.
+    /// Reads all databases that `folder` has at their usual locations.
     pub(crate) fn read_in(&mut self, folder: &Path, scratch: &Path) {
         self.open(&folder.join(digikam::FILE), scratch, digikam::read);
         for file in shotwell::FILES {
@@ -148,7 +161,8 @@ impl Libraries {
             .flatten()
             .map(|entry| entry.path());
         let mut catalogues: Vec<_> = files.filter(|path| lightroom::is_catalogue(path)).collect();
-        // An update of Lightroom leaves the old catalogue beside the new one, whose values count.
+        // An update of Lightroom leaves the old catalogue beside the new one. The newest is read first, because the
+        // first value for a photo wins.
         catalogues.sort_by_cached_key(|path| {
             Reverse(fs::metadata(path).and_then(|found| found.modified()).ok())
         });
@@ -161,13 +175,15 @@ impl Libraries {
     fn read_apple(&mut self, folder: &Path, scratch: &Path) {
         let file = folder.join(apple::FILE);
         match fs::metadata(&file) {
+            // The folder is a library, but the system denies access to its database. `open` would take that for a
+            // missing file, and the hidden photos would be shown.
             Err(error)
                 if error.kind() == ErrorKind::PermissionDenied
                     && folder.join(apple::ORIGINALS).is_dir() =>
             {
                 if self.opened.insert(file.clone()) {
-                    self.doubt(&file);
-                    self.faults.push((
+                    self.mark_in_doubt(&file);
+                    self.rejections.push((
                         escaped_path(&file),
                         messages::DATABASE_UNREADABLE.with("error", error),
                     ));
@@ -177,8 +193,9 @@ impl Libraries {
         }
     }
 
-    /// Accounts for the files that the databases list, and that are not in the `searched` paths.
-    pub(crate) fn note_unmet(&mut self, searched: &[PathBuf]) {
+    /// Reports the files that a database lists, but that are missing or outside of the `searched` paths. Call this
+    /// after the walk.
+    pub(crate) fn report_unvisited(&mut self, searched: &[PathBuf]) {
         if self.by_path.is_empty() {
             return;
         }
@@ -188,7 +205,7 @@ impl Libraries {
             .collect();
         for (path, _) in self.by_path.drain() {
             if !path.exists() {
-                self.faults
+                self.rejections
                     .push((escaped_path(&path), messages::LISTED_MISSING.into()));
             } else if !is_in(&path, &searched) {
                 self.elsewhere
@@ -197,15 +214,17 @@ impl Libraries {
         }
     }
 
+    /// Copies the database `file` to `scratch`, and runs `read` on the copy. Returns `None` if the file does not exist,
+    /// was read before, or cannot be read. The last case is added to `rejections`.
     fn open<T>(&mut self, file: &Path, scratch: &Path, read: Reader<T>) -> Option<T> {
         if !file.is_file() || !self.opened.insert(fs::canonicalize(file).ok()?) {
             return None;
         }
-        let mut from_copy = || -> Result<T, Failure> {
+        let mut read_from_copy = || -> Result<T, Failure> {
             fs::create_dir_all(scratch)?;
             let folder = tempfile::tempdir_in(scratch)?;
             let mut size = 0;
-            // The latest changes of a running program are in the second file.
+            // SQLite keeps the latest changes of a running program in the write-ahead log, `…-wal`.
             for ending in ["", "-wal"] {
                 let mut from = OsString::from(file);
                 from.push(ending);
@@ -218,7 +237,8 @@ impl Libraries {
             Ok(read(self, &database, file.parent().unwrap_or(file))?)
         };
         let is_excess = |error: &Failure| error.downcast_ref().is_some_and(database::is_excess);
-        let failed = |error: Failure| {
+        let to_rejection = |error: Failure| {
+            // A missing table or column means that the database is from an unknown version of its program.
             let reason = match is_excess(&error) {
                 true => messages::DATABASE_TOO_LARGE.into(),
                 false
@@ -234,15 +254,18 @@ impl Libraries {
             };
             (escaped_path(file), reason)
         };
-        let read = from_copy();
-        if read.is_err() {
-            self.doubt(file);
+        let result = read_from_copy();
+        if result.is_err() {
+            self.mark_in_doubt(file);
         }
-        read.map_err(|error| self.faults.push(failed(error))).ok()
+        result
+            .map_err(|error| self.rejections.push(to_rejection(error)))
+            .ok()
     }
 
-    /// Notes that a database cannot be read. Only that of Apple Photos has hidden photos.
-    fn doubt(&mut self, database: &Path) {
+    /// Notes that a database cannot be read, so that the files of its library get hidden. This applies only to Apple
+    /// Photos, because the other programs have no hidden photos.
+    fn mark_in_doubt(&mut self, database: &Path) {
         let library = apple_library_of(database).map(fs::canonicalize);
         self.in_doubt.extend(library.and_then(Result::ok));
     }
@@ -252,7 +275,7 @@ impl Libraries {
         !self.in_doubt.is_empty() && is_in(path, &self.in_doubt)
     }
 
-    /// What they say about a file.
+    /// What the databases say about a file. The file then counts as found, so [`Self::report_unvisited`] skips it.
     pub(crate) fn take_entry(&mut self, path: &Path) -> Option<LibraryEntry> {
         // A link can have any name, but the file that it leads to has the id of its photo.
         let of_apple = |by_id: &HashMap<_, _>| {
@@ -263,6 +286,7 @@ impl Libraries {
             return of_apple(&self.by_id);
         }
 
+        // The keys have canonical folders, but the file's own name is not resolved, even if it is a link.
         let in_real_folder = fs::canonicalize(path.parent()?)
             .ok()?
             .join(path.file_name()?);
@@ -278,14 +302,14 @@ pub fn is_apple_library(folder: &Path) -> bool {
     folder.join(apple::FILE).is_file()
 }
 
-/// The library of Apple Photos whose database this is.
+/// If `file` is the database of Apple Photos, the folder of its library.
 pub(crate) fn apple_library_of(file: &Path) -> Option<&Path> {
     file.ancestors()
         .nth(2)
         .filter(|_| file.ends_with(apple::FILE))
 }
 
-/// The reader for a database that people can give by itself. It returns the folders of its photos.
+/// The reader for a database whose file people can import by itself. The reader returns the folders of the photos.
 fn reader(path: &Path) -> Option<Reader<Vec<PathBuf>>> {
     match path {
         _ if path.ends_with(digikam::FILE) => Some(digikam::read),
@@ -295,36 +319,38 @@ fn reader(path: &Path) -> Option<Reader<Vec<PathBuf>>> {
     }
 }
 
-/// Whether a file is such a database.
+/// Whether a file is the database of digiKam, Lightroom or Shotwell.
 pub(crate) fn is_database(path: &Path) -> bool {
     reader(path).is_some()
 }
 
-/// Whether a file is one of digiKam's databases, which are only read.
+/// Whether a file is one of digiKam's databases. An import does not store these as files.
 pub(crate) fn is_of_digikam(path: &Path) -> bool {
     digikam::OWN_FILES.iter().any(|own| path.ends_with(own))
         && path.with_file_name(digikam::FILE).is_file()
 }
 
-/// Whether the photos around this file need it to be imported correctly.
+/// Whether a file is the database of any supported program, including Apple Photos.
 pub(crate) fn is_any_database(path: &Path) -> bool {
     is_database(path) || path.ends_with(apple::FILE)
 }
 
-/// Some files of each collection, given all files with their collections.
+/// Picks up to [`SAMPLES`] files for each root folder. Each item of `files` has the id of a root folder and a path
+/// below that folder.
 fn samples<'a>(files: impl Iterator<Item = (i64, &'a Path)>) -> HashMap<i64, Vec<&'a Path>> {
     let mut samples = HashMap::<_, Vec<_>>::new();
     for (collection, file) in files {
-        let some = samples.entry(collection).or_default();
-        if some.len() < SAMPLES {
-            some.push(file);
+        let picked = samples.entry(collection).or_default();
+        if picked.len() < SAMPLES {
+            picked.push(file);
         }
     }
     samples
 }
 
-/// The first of the candidates that has the most of these files.
-fn folder_with<'a>(
+/// Finds the candidate folder that contains the most of the first [`SAMPLES`] `files`, which are relative paths. The
+/// earlier candidate wins a tie. Returns `None` if no candidate has any of them.
+fn best_matching_folder<'a>(
     database: &Database,
     files: impl Iterator<Item = &'a Path>,
     candidates: impl Iterator<Item = PathBuf>,
@@ -332,7 +358,8 @@ fn folder_with<'a>(
     let samples = Vec::from_iter(files.take(SAMPLES));
     let mut best = (0, None);
     for folder in candidates {
-        database.count(0)?;
+        // This only checks the time limit.
+        database.charge(0)?;
         let found = samples
             .iter()
             .filter(|file| folder.join(file).is_file())
@@ -344,7 +371,7 @@ fn folder_with<'a>(
     Ok(best.1)
 }
 
-/// The latitude in a column and the longitude in the next one, also if they are written as text.
+/// Reads the latitude in column `at` and the longitude in the next column, also if they are written as text.
 fn position(row: &rusqlite::Row<'_>, at: usize) -> Option<(f64, f64)> {
     let degrees = |at| {
         row.get(at)
@@ -354,7 +381,8 @@ fn position(row: &rusqlite::Row<'_>, at: usize) -> Option<(f64, f64)> {
     degrees(at).zip(degrees(at + 1))
 }
 
-/// Nothing for a query whose table or column some versions of a program lack.
+/// Turns the error about a missing table or column into an empty result. Use it for data that only some versions of a
+/// program have.
 fn optional<T: Default>(rows: rusqlite::Result<T>) -> rusqlite::Result<T> {
     match rows {
         Err(error) if error.to_string().starts_with("no such ") => Ok(T::default()),
@@ -367,7 +395,7 @@ fn is_in(file: &Path, folders: &[PathBuf]) -> bool {
     fs::canonicalize(file).is_ok_and(|file| folders.iter().any(|folder| file.starts_with(folder)))
 }
 
-/// The rows of a query for a key and a text.
+/// Runs a query for an integer key and a text. Rows in which either is NULL or has another type are skipped.
 fn pairs(database: &Database, query: &str) -> rusqlite::Result<Vec<(i64, String)>> {
     let rows: Vec<_> = database.rows(query, |row| Ok(row.get(0).ok().zip(row.get(1).ok())))?;
     Ok(rows.into_iter().flatten().collect())

@@ -1,14 +1,17 @@
-//! The import pipeline. It finds files in folders; for each file it computes the hash, copies the original, reads the
-//! metadata, makes previews, and syncs the original to disk.
+//! The import pipeline. It finds the files in folders and archives. For each file it computes the hash, copies the
+//! original, reads the metadata, makes previews, and syncs the original to disk. `ingest/admission.rs` builds a
+//! [`Pipeline`] for each import or upload, and records the results in the ledger.
 //!
-//! One thread searches for files, one per core processes them, and one publishes originals in groups. The queues
-//! between them are bounded, so memory does not grow with the folder. When [`Candidate::New`] arrives, the original
-//! is on disk, and the receiver can write a record of it. This module does not depend on the ledger.
+//! [`Pipeline::run`] uses one thread to find files (`scan`), one per core to process them, and one to publish originals
+//! in groups (`work`). The queues between them are bounded, so memory does not grow with the folder. Two rules hold:
 //!
-//! Every file has an outcome. Files that describe a photo (XMP sidecars, Google Takeout's JSON) are read with it and
-//! count as left out, as do system files such as `Thumbs.db`. Sidecars without a photo are imported like any file.
+//! - When the receiver gets a [`Candidate::New`], the original is already durable on disk. Otherwise a power failure
+//!   could leave the ledger with a photo whose bytes are lost.
+//! - Every file gets an [`Outcome`], so that the receipt accounts for all files before somebody formats the card. Files
+//!   that describe a photo (XMP sidecars, Google Takeout's JSON) are read with it and count as left out, as do system
+//!   files such as `Thumbs.db`. Sidecars without a photo are imported like any file.
 //!
-//! The receiver counts the outcomes, and says which files are [`Duplicates`].
+//! The pipeline does not know the library's photos. It asks its caller through [`Duplicates`] and [`EarlierParts`].
 
 pub(crate) mod archives;
 mod doubt;
@@ -58,10 +61,10 @@ pub use walk::reason;
 /// Options of an import.
 #[derive(Debug, Clone)]
 pub struct PipelineOptions {
-    /// Threads that hash and decode; the number of cores by default.
+    /// The number of threads that hash and decode. The default is the number of cores.
     pub workers: usize,
     /// Files up to this size in bytes stay in memory between hashing and decoding, so that they are read only once.
-    pub keep_max: u64,
+    pub in_memory_bytes_max: u64,
     /// The time zone for dates in UTC if nothing tells where the photo was taken.
     pub zone: TimeZone,
     /// A folder for temporary files, with room for a few photos or videos.
@@ -73,7 +76,7 @@ impl Default for PipelineOptions {
         let workers = std::thread::available_parallelism().map_or(2, std::num::NonZero::get);
         Self {
             workers,
-            keep_max: 64 << 20,
+            in_memory_bytes_max: 64 << 20,
             zone: TimeZone::system(),
             scratch: std::env::temp_dir(),
         }
@@ -87,16 +90,19 @@ pub struct Pipeline {
     originals: OriginalStore,
     previews: PreviewStore,
     duplicates: Box<dyn Duplicates>,
+    /// See [`Self::with_earlier_parts`].
     earlier: Option<Arc<dyn EarlierParts>>,
+    /// See [`Self::with_entry`].
     entry: Option<LibraryEntry>,
-    downloads: bool,
-    unpacks: bool,
+    downloads_online_files: bool,
+    unpacks_archives: bool,
     in_place: bool,
-    defers: bool,
+    defers_previews: bool,
     options: PipelineOptions,
 }
 
-/// See [`Prepared::advice`]. `path` has the file's content.
+/// The receipt's note about a file that is no photo or video: an archive that was not unpacked, a GPX track, or a
+/// Takeout's JSON whose photo has not arrived. The file's content is read from `path`.
 fn advice(path: &Path, name: &str, folder: &str, metadata: &Metadata) -> Option<Message> {
     if metadata.kind != Kind::File {
         return None;
@@ -110,9 +116,9 @@ fn advice(path: &Path, name: &str, folder: &str, metadata: &Metadata) -> Option<
     late_json::read(path, folder).map(|_| messages::PHOTO_ABSENT.into())
 }
 
-/// Whether a new file is from the Locked Folder of Google Photos, or is the JSON about such a file. `path` has its
-/// content.
-fn is_locked(path: &Path, name: &str, folder: &str) -> bool {
+/// Whether a new file has to be hidden, because it is from the Locked Folder of Google Photos or is the JSON about such
+/// a file. The file's content is read from `path`.
+fn is_from_locked_folder(path: &Path, name: &str, folder: &str) -> bool {
     let is_json = name
         .rsplit('.')
         .next()
@@ -120,7 +126,8 @@ fn is_locked(path: &Path, name: &str, folder: &str) -> bool {
     late_json::is_locked_folder(folder) || is_json && late_json::is_hidden(path)
 }
 
-/// Why an import stopped. Files that were already ready stay valid.
+/// Why a whole import stopped. The files that were reported before stay valid. A problem with a single file is no
+/// error, but an [`Outcome::Rejected`].
 #[derive(Debug, Error)]
 pub enum ImportError {
     /// The library's disk is full.
@@ -168,7 +175,7 @@ impl From<PreviewError> for ImportError {
 }
 
 impl Pipeline {
-    /// A pipeline that stores what `duplicates` calls new.
+    /// Creates a pipeline that stores the files which `duplicates` reports as new.
     pub fn new(
         originals: OriginalStore,
         previews: PreviewStore,
@@ -181,15 +188,15 @@ impl Pipeline {
             duplicates,
             earlier: None,
             entry: None,
-            downloads: false,
-            unpacks: false,
+            downloads_online_files: false,
+            unpacks_archives: false,
             in_place: false,
-            defers: false,
+            defers_previews: false,
             options,
         }
     }
 
-    /// The same pipeline, which also pairs photos and JSON files of a Takeout with those of earlier imports.
+    /// Lets the pipeline pair the photos and JSON files of a Takeout with those that earlier imports have added.
     pub fn with_earlier_parts(self, earlier: Arc<dyn EarlierParts>) -> Self {
         Self {
             earlier: Some(earlier),
@@ -197,33 +204,44 @@ impl Pipeline {
         }
     }
 
-    /// The same pipeline, which does or does not read files that are only in OneDrive or iCloud.
-    pub fn downloading(self, downloads: bool) -> Self {
-        Self { downloads, ..self }
+    /// Sets whether files that are only in OneDrive or iCloud are read, which downloads them. By default they are
+    /// rejected.
+    pub fn downloading(self, downloads_online_files: bool) -> Self {
+        Self {
+            downloads_online_files,
+            ..self
+        }
     }
 
-    /// The same pipeline, which does or does not unpack archives of photos. It always unpacks those of a Takeout.
-    pub fn unpacking(self, unpacks: bool) -> Self {
-        Self { unpacks, ..self }
+    /// Sets whether archives of photos are unpacked. The archives of a Takeout always are.
+    pub fn unpacking(self, unpacks_archives: bool) -> Self {
+        Self {
+            unpacks_archives,
+            ..self
+        }
     }
 
-    /// The same pipeline, which does or does not leave files in place. Those in archives are always stored.
+    /// Sets whether files stay in their folders instead of being copied. Files inside archives are always copied.
     pub fn leaving_in_place(self, in_place: bool) -> Self {
         Self { in_place, ..self }
     }
 
-    /// The same pipeline, which does or does not leave HEIC photos [undrawn](Metadata::is_undrawn).
-    pub fn deferring(self, defers: bool) -> Self {
-        Self { defers, ..self }
+    /// Sets whether HEIC photos are left [undrawn](Metadata::is_undrawn). They are slow to decode, so the caller can
+    /// make their previews after all files are stored.
+    pub fn deferring(self, defers_previews: bool) -> Self {
+        Self {
+            defers_previews,
+            ..self
+        }
     }
 
-    /// The same pipeline for an upload that comes from another program's library.
+    /// Sets the details that another program's library has about the uploaded file. Only uploads use them.
     pub fn with_entry(self, entry: Option<LibraryEntry>) -> Self {
         Self { entry, ..self }
     }
 
-    /// Imports files and folders, recursively and including symbolic links. Blocks until everything is processed, so
-    /// call it on a separate thread. If the receiver of `sink` is slow, the import waits.
+    /// Imports files and folders recursively, follows symbolic links, and sends the outcomes to `sink`. Blocks until
+    /// everything is processed, so call it on a separate thread. If the receiver is slow, the import waits.
     pub fn run(
         self,
         paths: Vec<PathBuf>,
@@ -237,6 +255,7 @@ impl Pipeline {
         self.duplicates.presence(id) == Presence::Recorded
     }
 
+    /// The sources of a date that are outside a file's content.
     fn dates<'a>(&'a self, name: &'a str, modified: Option<SystemTime>) -> FileDates<'a> {
         FileDates {
             name,
@@ -245,24 +264,34 @@ impl Pipeline {
         }
     }
 
-    /// Reads a file's metadata and stores its previews.
+    /// Reads a file's metadata and stores its previews. If `is_compared` is set, the file will be compared with the
+    /// photo that was at its path, so its previews cannot be deferred.
     fn inspect(
         &self,
         source: Source,
         id: &FileHash,
         name: &str,
         modified: Option<SystemTime>,
-        beside: SidecarDetails,
+        sidecars: SidecarDetails,
         is_compared: bool,
     ) -> Result<(Metadata, Described), PreviewError> {
         let file = self.dates(name, modified);
-        let reuse = |picture: &Picture| {
+        // Two files that differ only in their metadata have the same picture, and share previews without decoding
+        // again.
+        let reuse_previews = |picture: &Picture| {
             let (other, drawing) = self.duplicates.drawn_like(picture)?;
             self.previews.share(&other, id).then_some(drawing)
         };
         let renderer = self.previews.renderer();
-        let may_defer = self.defers && !is_compared;
-        let inspected = metadata::inspect(source, &file, beside, renderer, may_defer, &reuse);
+        let may_defer = self.defers_previews && !is_compared;
+        let inspected = metadata::inspect(
+            source,
+            &file,
+            sidecars,
+            renderer,
+            may_defer,
+            &reuse_previews,
+        );
         if let Some(previews) = inspected.previews {
             self.previews.put(id, &previews)?;
         }

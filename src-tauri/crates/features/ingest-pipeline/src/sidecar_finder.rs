@@ -1,11 +1,14 @@
 //! Finds the files that describe a photo: XMP sidecars, Google Takeout's JSON and Picasa's notes in the same folder,
-//! and JSON in other parts of a Takeout. A folder is listed once to assign them to its photos. Assigned files are not
-//! imported themselves; all others are imported like any file, so nothing is lost.
+//! and JSON files in other archives of a Takeout.
+//!
+//! `pipeline/walk.rs` makes one [`Listing`] for each folder, and gets the [`DescribingFiles`] of each photo from it. A
+//! file that is *assigned* to a photo is read with that photo, and is not imported itself. Every other file is imported
+//! like any file, so nothing is lost: `a.xmp` without an `a.jpg` is kept.
 
+mod auxiliary_files;
 pub(crate) mod by_name;
 mod files;
-mod helpers;
-mod parts;
+mod takeout_parts;
 
 use std::cell::RefCell;
 use std::collections::{HashMap, HashSet};
@@ -23,36 +26,36 @@ use kinfolio_formats::sidecars::SidecarDetails;
 use kinfolio_formats::takeout::{self, JsonKind, names};
 use kinfolio_formats::{messages, picasa};
 
-use files::{Files, Photo, without};
-pub(crate) use parts::{TakeoutParts, is_in_takeout};
+use files::{Files, Photo, folded_name_without};
+pub(crate) use takeout_parts::{TakeoutParts, is_in_takeout};
 
 /// Maximum number of JSON files that are read to find the title of a folder's album.
 const ALBUMS_MAX: usize = 16;
 
-/// The files that describe one photo.
+/// Everything outside a photo's own file that describes the photo.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub(crate) struct DescribingFiles {
     /// Its XMP sidecar.
     pub(crate) xmp: Option<PathBuf>,
-    /// A further one, which another program has named differently. Its values count where the first has none. It is
-    /// also imported as a file, because a photo keeps only one whole sidecar.
+    /// A second XMP sidecar, such as `IMG_1.xmp` beside `IMG_1.JPG.xmp`. Its values count where the first has none. It
+    /// is also imported as a file, because a photo keeps only one whole sidecar.
     pub(crate) second_xmp: Option<PathBuf>,
-    /// Its JSON file.
+    /// The photo's JSON file, from Google Takeout or Ente.
     pub(crate) json: Option<PathBuf>,
     /// The file in which a camcorder keeps the time of a video.
     pub(crate) moi: Option<PathBuf>,
     /// The title of the folder's album.
     pub(crate) album: Option<Arc<str>>,
-    /// What Picasa's file about the folder says about it.
+    /// The photo's section in Picasa's file about the folder.
     pub(crate) picasa: Option<Arc<Account>>,
-    /// What the database of another program or the export of a service says about it.
+    /// The details from another program's database, or from a service's export.
     pub(crate) entry: Option<Box<LibraryEntry>>,
-    /// What the receipt says about the file.
+    /// A note about the file for the import's receipt.
     pub(crate) advice: Option<kinfolio_messages::Message>,
 }
 
 impl DescribingFiles {
-    /// Whether no file describes it.
+    /// Whether nothing describes the photo.
     pub(crate) fn is_empty(&self) -> bool {
         *self == Self::default()
     }
@@ -103,7 +106,7 @@ pub(crate) fn read_bounded(path: &Path, limit: u64) -> Result<Vec<u8>, String> {
     }
 }
 
-/// The photos and videos in a folder that have XMP sidecars, each with those.
+/// The photos and videos in a folder that have XMP sidecars, each with its one or two sidecars.
 pub fn xmp_sidecars(dir: &Path) -> Vec<(PathBuf, Vec<PathBuf>)> {
     let is_xmp = |entry: fs::DirEntry| {
         let ending = Path::new(&entry.file_name())
@@ -111,7 +114,7 @@ pub fn xmp_sidecars(dir: &Path) -> Vec<(PathBuf, Vec<PathBuf>)> {
             .map(OsStr::to_owned);
         ending.is_some_and(|ending| ending.eq_ignore_ascii_case("xmp"))
     };
-    // Most folders have none, and comparing names takes longer than listing them.
+    // Most folders have no sidecars, and pairing names takes longer than this quick look.
     if !fs::read_dir(dir)
         .into_iter()
         .flatten()
@@ -121,17 +124,18 @@ pub fn xmp_sidecars(dir: &Path) -> Vec<(PathBuf, Vec<PathBuf>)> {
         return Vec::new();
     }
     let files = Files::in_folder(dir);
-    let all = files.sidecars().into_iter();
-    all.filter_map(|(photo, first, second)| {
-        Some((
-            photo.path.clone(),
-            [first?].into_iter().chain(second).collect(),
-        ))
-    })
-    .collect()
+    let photos = files.sidecars().into_iter();
+    photos
+        .filter_map(|(photo, first, second)| {
+            Some((
+                photo.path.clone(),
+                [first?].into_iter().chain(second).collect(),
+            ))
+        })
+        .collect()
 }
 
-/// The files of one folder that describe photos.
+/// The result of pairing the files of one folder: which files describe or belong to which photo.
 #[derive(Debug, Default)]
 pub(crate) struct Listing {
     dir: PathBuf,
@@ -139,18 +143,19 @@ pub(crate) struct Listing {
     sidecars: HashMap<OsString, Sidecars>,
     /// Sidecars and JSON files that describe photos.
     describing: HashSet<PathBuf>,
-    /// The JSON of the album that this folder is, and its title.
+    /// The JSON about the album whose photos are in this folder.
     album_json: Option<PathBuf>,
+    /// The title of that album.
     album: Option<Arc<str>>,
     /// Picasa's notes about each photo, by its normalised name.
     picasa: HashMap<String, Arc<Account>>,
-    /// Whether they were left out for their size.
+    /// Whether Picasa's notes were left out because they exceed a limit.
     is_picasa_too_large: bool,
-    /// Files that cameras write for themselves, with the film or photo that each belongs to.
-    helpers: HashMap<PathBuf, PathBuf>,
+    /// Auxiliary files that cameras and programs write for themselves, each with the video or photo that it belongs to.
+    auxiliary_files: HashMap<PathBuf, PathBuf>,
     /// The MOI file of each video that has one.
     mois: HashMap<PathBuf, PathBuf>,
-    /// The JSON files that were read, so that each is read only once.
+    /// The kind of each JSON file that was read, so that each is read only once.
     jsons: RefCell<HashMap<PathBuf, JsonKind>>,
 }
 
@@ -187,17 +192,21 @@ impl Listing {
         }
         let photos = files.photos.iter().map(|photo| &photo.path);
         for path in photos.chain(&files.others) {
-            if let Some(owner) = helpers::owner(&files, path) {
-                listing.helpers.insert(path.clone(), owner.to_owned());
+            if let Some(owner) = auxiliary_files::owner(&files, path) {
+                listing
+                    .auxiliary_files
+                    .insert(path.clone(), owner.to_owned());
             }
         }
         for (moi, stem) in files
             .others
             .iter()
-            .filter_map(|path| Some((path, without(path, ".moi")?)))
+            .filter_map(|path| Some((path, folded_name_without(path, ".moi")?)))
         {
             if let Some(video) = files.with_stem(&stem).find(|photo| photo.is_movie) {
-                listing.helpers.insert(moi.clone(), video.path.clone());
+                listing
+                    .auxiliary_files
+                    .insert(moi.clone(), video.path.clone());
                 listing.mois.insert(video.path.clone(), moi.clone());
             }
         }
@@ -205,9 +214,9 @@ impl Listing {
             let Ok(bytes) = read_bounded(&dir.join(name), SIDECAR_BYTES_MAX as u64) else {
                 continue;
             };
-            let notes = picasa::read(&bytes, || picasa_contacts(dir));
-            listing.is_picasa_too_large |= notes.is_none();
-            listing.picasa.extend(notes.unwrap_or_default());
+            let picasa_notes = picasa::read(&bytes, || picasa_contacts(dir));
+            listing.is_picasa_too_large |= picasa_notes.is_none();
+            listing.picasa.extend(picasa_notes.unwrap_or_default());
         }
         if !files.photos.is_empty()
             && let Some((json, title)) = album_of(&files, dir, &listing.describing)
@@ -217,6 +226,7 @@ impl Listing {
         listing
     }
 
+    /// Records the sidecars of a file. The second XMP sidecar is not marked as describing, so it is imported too.
     fn add(&mut self, photo: &OsStr, sidecars: Sidecars) {
         let both = [&sidecars.xmp, &sidecars.json];
         if both.iter().any(|sidecar| sidecar.is_some()) {
@@ -225,29 +235,29 @@ impl Listing {
         }
     }
 
-    /// Adds the JSON files that photos have in other parts of the same Takeout.
-    pub(crate) fn with_parts(mut self, parts: &TakeoutParts) -> Self {
-        let Some(part) = parts.part(&self.dir) else {
+    /// Adds the JSON files and the album that this folder's photos have in other archives of the same Takeout.
+    pub(crate) fn with_takeout_parts(mut self, takeout_parts: &TakeoutParts) -> Self {
+        let Some(pairing) = takeout_parts.of_folder(&self.dir) else {
             return self;
         };
-        for (photo, json) in &part.jsons {
+        for (photo, json) in &pairing.jsons {
             let name = photo.file_name().unwrap_or_default();
             let sidecars = self.sidecars.entry(name.to_owned()).or_default();
             sidecars.json = Some(json.clone());
         }
-        self.describing.extend(part.describing.iter().cloned());
-        self.album_json = self.album_json.or_else(|| part.album_json.clone());
-        self.album = self.album.or_else(|| part.album.clone());
+        self.describing.extend(pairing.describing.iter().cloned());
+        self.album_json = self.album_json.or_else(|| pairing.album_json.clone());
+        self.album = self.album.or_else(|| pairing.album.clone());
         self
     }
 
-    /// The path of the file with this name, as in the other functions.
+    /// The path of the file with this name, spelled as the other methods expect it.
     pub(crate) fn path(&self, name: &OsStr) -> PathBuf {
         self.dir.join(name)
     }
 
     /// The files that describe the file with this name.
-    pub(crate) fn beside(&self, name: &OsStr) -> DescribingFiles {
+    pub(crate) fn describing_files(&self, name: &OsStr) -> DescribingFiles {
         let sidecars = self.sidecars.get(name).cloned().unwrap_or_default();
         let is_photo = Photo::at(Path::new(name)).is_some();
         DescribingFiles {
@@ -259,29 +269,33 @@ impl Listing {
             json: sidecars.json,
             moi: self.mois.get(&self.path(name)).cloned(),
             album: self.album.clone().filter(|_| is_photo),
-            picasa: self.notes(name).cloned(),
+            picasa: self.picasa_notes(name).cloned(),
         }
     }
 
-    fn notes(&self, name: &OsStr) -> Option<&Arc<Account>> {
+    /// Picasa's notes about the file with this name.
+    fn picasa_notes(&self, name: &OsStr) -> Option<&Arc<Account>> {
         if self.picasa.is_empty() {
             return None;
         }
         self.picasa.get(&names::folded(&name.to_string_lossy()))
     }
 
-    /// Whether this file describes photos or belongs to one, so that it is not imported itself. Files that cannot be
-    /// parsed are imported.
+    /// Whether this file describes a photo or belongs to one, so that it is not imported itself. A JSON file whose name
+    /// fits but whose content is not about a photo is not assigned, and so is imported.
     pub(crate) fn is_assigned(&self, path: &Path) -> bool {
-        let is_json = without(path, ".json").is_some();
+        let is_json = folded_name_without(path, ".json").is_some();
         self.album_json.as_deref() == Some(path)
-            || self.helpers.contains_key(path)
+            || self.auxiliary_files.contains_key(path)
             || (self.describing.contains(path) && (!is_json || self.kind(path) != JsonKind::Other))
     }
 
     /// Whether the photo with this name was in the trash of Google Photos.
     pub(crate) fn is_trashed(&self, name: &OsStr) -> bool {
-        let json = self.sidecars.get(name).and_then(|all| all.json.as_ref());
+        let json = self
+            .sidecars
+            .get(name)
+            .and_then(|sidecars| sidecars.json.as_ref());
         json.is_some_and(|json| self.kind(json) == JsonKind::Trashed)
     }
 
@@ -295,12 +309,13 @@ impl Listing {
         kind
     }
 
-    /// The files that describe one of these photos or belong to one.
+    /// The files that describe one of these photos or belong to one. This is for photos that are given singly, where
+    /// the sidecars of the folder's other photos do not count.
     pub(crate) fn assigned_to(&self, photos: &[&OsStr]) -> HashSet<PathBuf> {
         let given: HashSet<_> = photos.iter().map(|name| self.path(name)).collect();
-        let helpers = self.helpers.iter();
-        let helpers = helpers.filter(|(_, owner)| given.contains(*owner));
-        let mut assigned: HashSet<_> = helpers.map(|(path, _)| path.clone()).collect();
+        let auxiliary_files = self.auxiliary_files.iter();
+        let auxiliary_files = auxiliary_files.filter(|(_, owner)| given.contains(*owner));
+        let mut assigned: HashSet<_> = auxiliary_files.map(|(path, _)| path.clone()).collect();
         for photo in photos {
             if let Some(Sidecars { xmp, json, .. }) = self.sidecars.get(*photo) {
                 assigned.extend([xmp, json].into_iter().flatten().cloned());
@@ -316,24 +331,25 @@ impl Listing {
     }
 }
 
-/// The people that Picasa names in the folders above this one, and in its own list.
+/// The names of the people that Picasa knows by id, from this folder, the folders above it, and Picasa's lists of
+/// contacts there. The nearest folder wins.
 fn picasa_contacts(dir: &Path) -> picasa::Contacts {
     let dir = std::path::absolute(dir).unwrap_or_default();
     let names = Vec::from_iter(picasa::FILES.into_iter().chain(picasa::contact_files()));
     let files = dir
         .ancestors()
         .flat_map(|above| names.iter().map(|name| above.join(name)));
-    let mut all = picasa::Contacts::new();
+    let mut contacts = picasa::Contacts::new();
     for bytes in files.filter_map(|path| read_bounded(&path, SIDECAR_BYTES_MAX as u64).ok()) {
         for (id, name) in picasa::contacts(&bytes) {
-            all.entry(id).or_insert(name);
+            contacts.entry(id).or_insert(name);
         }
     }
-    all
+    contacts
 }
 
-/// The JSON about a folder itself: its path, and the title of the album unless the folder is for a year. `describing`
-/// are files that describe photos.
+/// Finds the JSON about the folder itself, and returns its path and the album's title. The title is `None` for a folder
+/// such as `Photos from 2019`, which is no album. Files in `describing` belong to photos, and are skipped.
 fn album_of(
     files: &Files,
     dir: &Path,
@@ -346,6 +362,7 @@ fn album_of(
     let mut candidates: Vec<(bool, &PathBuf)> = jsons
         .map(|(key, path)| (!names::is_album(key), path))
         .collect();
+    // Files with the usual name of an album's JSON sort first.
     candidates.sort_unstable();
     let mut candidates = candidates.into_iter().take(ALBUMS_MAX);
     let (path, title) = candidates.find_map(|(is_other_name, path)| {

@@ -1,12 +1,12 @@
-//! Flickr's export. One archive has `photo_ID.json` for each photo and `albums.json`, and the others have the photos,
-//! with that id in their names.
+//! Reads Flickr's export. One archive has a `photo_ID.json` for each photo, and `albums.json`. The other archives have
+//! the photos, whose file names contain the same id. That id is the key that connects a photo with its details.
 
 use std::path::Path;
 
 use kinfolio_formats::details::LibraryEntry;
 use serde_json::Value;
 
-use super::{Descriptions, Files, Format, list, name, number};
+use super::{Descriptions, Files, Format, array_items, folded_name, number};
 
 pub(super) const FORMAT: Format = Format {
     may_describe,
@@ -15,7 +15,7 @@ pub(super) const FORMAT: Format = Format {
 };
 
 const ALBUMS: &str = "albums.json";
-/// How the names of the files about the account begin.
+/// How the names of the JSON files about the account begin. These files describe no photos, and are only stored.
 const ABOUT_ACCOUNT: [&str; 13] = [
     "account_",
     "apps_comments",
@@ -32,6 +32,7 @@ const ABOUT_ACCOUNT: [&str; 13] = [
     "testimonials",
 ];
 
+/// Whether a text looks like the id of a photo: a number of at least five digits.
 fn is_id(text: &str) -> bool {
     text.len() >= 5 && text.bytes().all(|byte| byte.is_ascii_digit())
 }
@@ -42,48 +43,58 @@ fn is_about_photo(name: &str) -> bool {
         .is_some_and(is_id)
 }
 
+/// Whether a file is one of [`ABOUT_ACCOUNT`]. Such names are common, so `account_profile.json` must be beside it.
 fn is_about_account(files: &dyn Files, path: &Path) -> bool {
-    let name = name(path);
+    let name = folded_name(path);
     ABOUT_ACCOUNT.iter().any(|start| name.starts_with(start))
-        && files.has(&path.with_file_name("account_profile.json"))
+        && files.exists(&path.with_file_name("account_profile.json"))
 }
 
 fn may_describe(files: &dyn Files, path: &Path) -> bool {
     super::has_extension(path, "json")
-        && (is_about_photo(&name(path)) || name(path) == ALBUMS || is_about_account(files, path))
+        && (is_about_photo(&folded_name(path))
+            || folded_name(path) == ALBUMS
+            || is_about_account(files, path))
 }
 
-/// Photos are called `TITLE_ID_o.jpg` or `ID_SECRET_o.jpg`, and videos `TITLE_ID.mp4`.
+/// The ids that a file's name may contain. Photos are called `TITLE_ID_o.jpg` or `ID_SECRET_o.jpg`, and videos
+/// `TITLE_ID.mp4`. A name without `_o` is too common, so it counts only in one of Flickr's `data-download` folders.
 fn keys(_: &dyn Files, path: &Path) -> Vec<String> {
     let stem = path.file_stem().unwrap_or_default().to_string_lossy();
     let is_in_download = || {
         path.parent()
-            .is_some_and(|folder| name(folder).starts_with("data-download"))
+            .is_some_and(|folder| folded_name(folder).starts_with("data-download"))
     };
     let stem = stem
         .strip_suffix("_o")
         .or_else(|| is_in_download().then_some(&*stem));
-    let parts = stem.into_iter().flat_map(|stem| stem.rsplit('_').take(2));
-    parts
-        .filter(|part| is_id(part))
+    let words = stem.into_iter().flat_map(|stem| stem.rsplit('_').take(2));
+    words
+        .filter(|word| is_id(word))
         .map(str::to_owned)
         .collect()
 }
 
+/// Parses the JSON about a photo, the albums or the account. Returns `None` for any other file.
 fn read(files: &dyn Files, path: &Path, text: &str) -> Option<Descriptions> {
     let json: Value = match serde_json::from_str(text) {
         Ok(json) => json,
-        Err(error) => return is_about_photo(&name(path)).then(|| Descriptions::failed(error)),
+        Err(error) => {
+            return is_about_photo(&folded_name(path)).then(|| Descriptions::failed(error));
+        }
     };
     if json["date_taken"].is_string() {
-        Some(Descriptions::of([(id(&json["id"])?, photo(&json))]))
-    } else if name(path) == ALBUMS && json["albums"].is_array() {
-        Some(Descriptions::of(list(&json["albums"]).flat_map(album)))
+        Some(Descriptions::of([(id(&json["id"])?, photo_entry(&json))]))
+    } else if folded_name(path) == ALBUMS && json["albums"].is_array() {
+        Some(Descriptions::of(
+            array_items(&json["albums"]).flat_map(album_entries),
+        ))
     } else {
         is_about_account(files, path).then(Descriptions::default)
     }
 }
 
+/// The id in a JSON value, which can be a string or a number.
 fn id(value: &Value) -> Option<String> {
     value
         .as_str()
@@ -91,7 +102,8 @@ fn id(value: &Value) -> Option<String> {
         .or_else(|| Some(value.as_u64()?.to_string()))
 }
 
-fn album(json: &Value) -> impl Iterator<Item = (String, LibraryEntry)> {
+/// For each photo of an album, its id and an entry that puts it into the album.
+fn album_entries(json: &Value) -> impl Iterator<Item = (String, LibraryEntry)> {
     let albums = Vec::from_iter(
         json["title"]
             .as_str()
@@ -101,12 +113,13 @@ fn album(json: &Value) -> impl Iterator<Item = (String, LibraryEntry)> {
         albums,
         ..LibraryEntry::default()
     };
-    list(&json["photos"])
+    array_items(&json["photos"])
         .filter_map(id)
         .map(move |id| (id, entry.clone()))
 }
 
-fn photo(json: &Value) -> LibraryEntry {
+/// The details in a `photo_ID.json`.
+fn photo_entry(json: &Value) -> LibraryEntry {
     let text = |key: &str| {
         json[key]
             .as_str()
@@ -114,16 +127,17 @@ fn photo(json: &Value) -> LibraryEntry {
             .map(str::to_owned)
     };
     let texts = |key: &str, inner: &str| -> Vec<String> {
-        list(&json[key])
-            .filter_map(|one| one[inner].as_str())
+        array_items(&json[key])
+            .filter_map(|item| item[inner].as_str())
             .map(str::to_owned)
             .collect()
     };
-    // Without a title, Flickr shows the file's name: `IMG_1234`.
+    // For a photo without a title, Flickr uses the file's name, such as `IMG_1234`. That is not imported as a title.
     let is_file_name =
         |title: &String| !title.contains(' ') && title.matches(char::is_numeric).count() > 2;
-    let geo = list(&json["geo"]).next().unwrap_or(&json["geo"]);
-    // Newer exports have millionths of a degree.
+    // `geo` is either an object or an array of objects.
+    let geo = array_items(&json["geo"]).next().unwrap_or(&json["geo"]);
+    // Values above 180 cannot be degrees. They are millionths of a degree, as newer exports write them.
     let position = number(&geo["latitude"])
         .zip(number(&geo["longitude"]))
         .map(|(lat, lon)| {
@@ -134,7 +148,7 @@ fn photo(json: &Value) -> LibraryEntry {
             }
         });
     LibraryEntry {
-        caption: text("description").map(|html| plain(&html)),
+        caption: text("description").map(|html| html_to_text(&html)),
         title: text("name").filter(|title| !is_file_name(title)),
         taken: text("date_taken"),
         tags: texts("tags", "tag")
@@ -147,17 +161,16 @@ fn photo(json: &Value) -> LibraryEntry {
     }
 }
 
-/// A description without its HTML.
-fn plain(html: &str) -> String {
-    let mut parts = html.split('<');
-    let mut text = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        match part
-            .split_once('>')
-            .filter(|_| part.starts_with(|first: char| first == '/' || first.is_ascii_alphabetic()))
-        {
+/// Converts an HTML description to plain text. A `<br>` becomes a line break, and a `<` that starts no tag stays.
+fn html_to_text(html: &str) -> String {
+    let mut pieces = html.split('<');
+    let mut text = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        match piece.split_once('>').filter(|_| {
+            piece.starts_with(|first: char| first == '/' || first.is_ascii_alphabetic())
+        }) {
             Some((tag, rest)) => text.extend([if tag.starts_with("br") { "\n" } else { "" }, rest]),
-            None => text.extend(["<", part]),
+            None => text.extend(["<", piece]),
         }
     }
     quick_xml::escape::unescape(&text)

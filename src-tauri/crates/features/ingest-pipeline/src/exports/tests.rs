@@ -22,13 +22,13 @@ impl Texts {
     }
 
     /// What the exports say about each file that they know, after the rules for a browser.
-    pub(crate) fn told(&self) -> BTreeMap<String, Told> {
+    pub(crate) fn infos(&self) -> BTreeMap<String, ExportInfo> {
         let paths = Vec::from_iter(self.0.keys().map(|path| path.display().to_string()));
         let texts = Vec::from_iter(self.0.values());
         let read = |at: usize| Ok(texts[at].clone().into_bytes());
-        let told = crate::pipeline::dropped::told(&paths, &read);
-        let told = told.into_iter();
-        told.map(|(at, told)| (paths[at].clone(), told)).collect()
+        let infos = crate::pipeline::dropped::export_infos(&paths, &read);
+        let infos = infos.into_iter();
+        infos.map(|(at, info)| (paths[at].clone(), info)).collect()
     }
 }
 
@@ -44,8 +44,8 @@ fn post(number: usize, photos: usize) -> (String, String) {
 }
 
 fn too_large(files: Vec<(String, String)>) -> Vec<String> {
-    let told = Texts::of(files).told().into_iter();
-    let cut = told.filter(|(_, told)| told.advice == Some(messages::EXPORT_TOO_LARGE.into()));
+    let infos = Texts::of(files).infos().into_iter();
+    let cut = infos.filter(|(_, info)| info.advice == Some(messages::EXPORT_TOO_LARGE.into()));
     cut.map(|(path, _)| path).collect()
 }
 
@@ -96,7 +96,7 @@ fn instagram_has_the_time_of_the_camera_in_old_and_new_exports() {
                 (format!("anna_20210801/{list}"), post.to_string()),
                 (photo.to_owned(), String::new()),
             ];
-            let entry = &Texts::of(files).told()[photo].entry;
+            let entry = &Texts::of(files).infos()[photo].entry;
             assert_eq!(
                 (entry.account().original, entry.dated_ms),
                 (
@@ -113,12 +113,12 @@ fn instagram_has_the_time_of_the_camera_in_old_and_new_exports() {
 fn the_oldest_exports_of_instagram_have_captions_and_dates() {
     let photo = "anna/photos/201807/a.jpg";
     let list = json!({ "photos": [{ "caption": "Café", "taken_at": "2018-07-04T12:00:00", "path": "photos/201807/a.jpg" }] });
-    let told = Texts::of([
+    let infos = Texts::of([
         ("anna/media.json", list.to_string()),
         (photo, String::new()),
     ])
-    .told();
-    let entry = &told[photo].entry;
+    .infos();
+    let entry = &infos[photo].entry;
     assert_eq!(
         (entry.caption.as_deref(), entry.dated_ms),
         (Some("Café"), Some(1_530_705_600_000))

@@ -1,4 +1,8 @@
-//! Another program's SQLite database, within limits: a small file can describe endless rows and huge values.
+//! Opens another program's SQLite database with limits on time, rows and memory. All readers in `other_libraries` query
+//! through [`Database`].
+//!
+//! The file is untrusted input, and a small database can produce endless rows or huge values. Without the limits, one
+//! such file in an imported folder could hang the import or exhaust the memory.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -13,22 +17,25 @@ use kinfolio_environment::TimeLimit;
 use rusqlite::config::DbConfig;
 use rusqlite::{Connection, Error, ErrorCode, Params, Result, Row, ffi};
 
-/// What a value counts besides its text.
+/// The bytes that each value costs in the budget, in addition to the length of its text.
 pub(super) const VALUE_BYTES: usize = 16;
 
-/// An interrupt ends only the query that runs, so it is repeated.
+/// The time between interrupts once the time is up. An interrupt ends only the running query, so it is repeated.
 const INTERRUPT_INTERVAL: Duration = Duration::from_millis(100);
 
+/// An open database. Its methods fail with an error that [`is_excess`] recognises once a limit is exceeded.
 pub(super) struct Database {
     connection: Connection,
+    /// The rows and bytes that may still be read.
     budget: Budget,
     is_time_up: Arc<AtomicBool>,
-    /// Dropping it ends the thread that watches the time.
-    _open: Sender<()>,
+    /// Dropping this sender ends the watchdog thread, which enforces the time limit.
+    _watchdog_guard: Sender<()>,
 }
 
 impl Database {
-    /// Opens a database of `size` bytes for at most `time`.
+    /// Opens a database that can be queried for at most `time`. The limit on bytes is proportional to `size`, the size
+    /// of its files.
     #[expect(clippy::disallowed_methods, reason = "this limits real work")]
     pub(super) fn open(path: &Path, size: u64, time: Duration) -> Result<Self> {
         let connection = Connection::open(path)?;
@@ -44,19 +51,21 @@ impl Database {
                 wait = INTERRUPT_INTERVAL;
             }
         });
+        // A view could put an arbitrary query behind the name of an expected table.
         connection.set_db_config(DbConfig::SQLITE_DBCONFIG_ENABLE_VIEW, false)?;
-        // This holds for the whole process, which uses SQLite for nothing else.
+        // This limit applies to the whole process, which uses SQLite for nothing else.
         let heap_limit = format!("PRAGMA hard_heap_limit = {DATABASE_MEMORY_BYTES_MAX}");
         connection.query_row(&heap_limit, [], |_| Ok(()))?;
         Ok(Self {
             connection,
             budget: Budget::new(DATABASE_ROWS_MAX, size.saturating_mul(DATABASE_GROWTH_MAX)),
             is_time_up,
-            _open: open,
+            _watchdog_guard: open,
         })
     }
 
-    /// All rows of a query. It must not sort large tables, because SQLite does that on disk before any row counts.
+    /// Runs a query, and converts each row with `read`. The query must not sort large tables, because SQLite sorts on
+    /// disk before the first row is charged to the budget.
     pub(super) fn rows<T, C: FromIterator<T>>(
         &self,
         query: &str,
@@ -67,7 +76,7 @@ impl Database {
         let rows = statement.query_map([], |row| {
             self.budget.take_entry(0).map_err(|_| excess())?;
             let values = (0..columns).filter_map(|at| row.get_ref(at).ok());
-            self.count(
+            self.charge(
                 values
                     .map(|value| VALUE_BYTES + value.as_bytes().map_or(0, <[u8]>::len))
                     .sum(),
@@ -77,14 +86,14 @@ impl Database {
         rows.collect()
     }
 
-    /// The first row of a query for two texts.
+    /// Runs a query for two texts, and returns its first row.
     pub(super) fn first(&self, query: &str, values: impl Params) -> Result<(String, String)> {
         self.connection
             .query_row(query, values, |row| Ok((row.get(0)?, row.get(1)?)))
     }
 
-    /// Counts bytes that were read or copied, and checks the time.
-    pub(super) fn count(&self, bytes: usize) -> Result<()> {
+    /// Charges `bytes` to the budget, and checks the time limit. Readers also call this for the values that they copy.
+    pub(super) fn charge(&self, bytes: usize) -> Result<()> {
         if self.is_time_up.load(Ordering::Relaxed) {
             return Err(excess());
         }
@@ -92,6 +101,7 @@ impl Database {
     }
 }
 
+/// The error for an exceeded limit.
 fn excess() -> Error {
     Error::SqliteFailure(ffi::Error::new(ffi::SQLITE_TOOBIG), None)
 }

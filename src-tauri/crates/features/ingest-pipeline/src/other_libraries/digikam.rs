@@ -1,4 +1,7 @@
-//! Reads digiKam's SQLite database. Its albums are folders, so they are imported as folders.
+//! Reads digiKam's SQLite database: tags, people, titles, captions, stars, dates and places.
+//!
+//! digiKam keeps photos in *collections*, which are root folders. Its albums are the folders below them, so they are
+//! imported as folders. A collection may have moved since digiKam saw it, so [`read`] tries several locations.
 
 use std::collections::{HashMap, HashSet};
 use std::fs;
@@ -12,7 +15,7 @@ use crate::messages;
 
 pub(super) const FILE: &str = "digikam4.db";
 
-/// They often lie among the photos.
+/// digiKam's databases and their temporary files. They are often in the same folder as the photos.
 pub(super) const OWN_FILES: [&str; 5] = [
     FILE,
     "digikam4.db-wal",
@@ -21,24 +24,24 @@ pub(super) const OWN_FILES: [&str; 5] = [
     "similarity.db",
 ];
 
-/// The tag above colour labels and digiKam's notes to itself.
+/// The parent tag of colour labels and of digiKam's internal markers. These tags are not imported.
 const INTERNAL_TAGS: &str = "_Digikam_Internal_Tags_";
 
-/// A photo with its collection and its path in that.
+/// The photos by id, each with the id of its collection, its path in the collection, and its details.
 type Photos = HashMap<i64, (i64, PathBuf, LibraryEntry)>;
 
-/// Returns the folders of the collections.
+/// Adds the details of all photos to `libraries`, and returns the folders of the collections that were found.
 pub(super) fn read(
-    all: &mut Libraries,
+    libraries: &mut Libraries,
     database: &Database,
-    beside: &Path,
+    database_folder: &Path,
 ) -> rusqlite::Result<Vec<PathBuf>> {
     let mut photos = photos(database)?;
-    // Later ones replace earlier ones: the default language replaces others. Titles have the type 3.
-    for (kind, is) in [(3, "IS NOT"), (3, "IS"), (1, "IS NOT"), (1, "IS")] {
+    // Type 3 is a title, and type 1 a caption. The default language is read last, so that it replaces other languages.
+    for (kind, comparison) in [(3, "IS NOT"), (3, "IS"), (1, "IS NOT"), (1, "IS")] {
         let captions = format!(
             "SELECT imageid, comment FROM ImageComments
-            WHERE type = {kind} AND language {is} 'x-default' AND trim(comment) != ''"
+            WHERE type = {kind} AND language {comparison} 'x-default' AND trim(comment) != ''"
         );
         for (id, caption) in pairs(database, &captions)? {
             photos.entry(id).and_modify(|(.., entry)| match kind {
@@ -58,17 +61,18 @@ pub(super) fn read(
         .values()
         .map(|(root, file, _)| (*root, file.as_path()));
     let samples = super::samples(files);
+    // Collect each candidate folder that has at least one of a collection's sample files.
     let mut matches = Vec::new();
     for (&id, path) in &paths {
         let samples = samples.get(&id).map_or(&[][..], Vec::as_slice);
         for (rank, folder) in candidates(
             identifiers.get(&id).map_or("", String::as_str),
             path,
-            beside,
+            database_folder,
         )
         .enumerate()
         {
-            database.count(folder.as_os_str().len())?;
+            database.charge(folder.as_os_str().len())?;
             let missing = samples
                 .iter()
                 .filter(|file| !folder.join(file).is_file())
@@ -80,7 +84,8 @@ pub(super) fn read(
             }
         }
     }
-    // Cameras repeat names, so a folder can seem to be several collections. It is the one that fits best.
+    // Cameras repeat file names, so one folder can seem to fit several collections. The pairs with the fewest missing
+    // files are chosen first, and each folder and each collection is used once.
     matches.sort_unstable();
     let mut roots = HashMap::new();
     for (.., id, folder) in matches {
@@ -91,13 +96,13 @@ pub(super) fn read(
     for (root, file, entry) in photos.into_values() {
         match roots.get(&root) {
             Some(folder) => {
-                database.count(folder.as_os_str().len())?;
-                all.by_path.insert(folder.join(file), entry);
+                database.charge(folder.as_os_str().len())?;
+                libraries.by_path.insert(folder.join(file), entry);
             }
             None => {
                 let path = Path::new(paths.get(&root).map_or("", String::as_str)).join(file);
-                database.count(path.as_os_str().len())?;
-                all.faults.push((
+                database.charge(path.as_os_str().len())?;
+                libraries.rejections.push((
                     kinfolio_formats::names::escaped_path(&path),
                     messages::COLLECTION_MISSING.into(),
                 ));
@@ -135,6 +140,7 @@ fn photos(database: &Database) -> rusqlite::Result<Photos> {
     })
 }
 
+/// Adds tags and people to the photos. digiKam stores a person as a tag with the property `person`.
 fn add_tags(database: &Database, photos: &mut Photos) -> rusqlite::Result<()> {
     let numbers = |query: &str| -> rusqlite::Result<Vec<(i64, i64)>> {
         database.rows(query, |row| Ok((row.get(0)?, row.get(1).unwrap_or(0))))
@@ -149,29 +155,34 @@ fn add_tags(database: &Database, photos: &mut Photos) -> rusqlite::Result<()> {
     let left_out = with_property("'unknownPerson', 'unconfirmedPerson', 'ignoredPerson'")?;
     let tags = TagTree::read(database, "SELECT id, name, pid FROM Tags WHERE id > 0")?;
     for (photo, tag) in numbers("SELECT imageid, tagid FROM ImageTags")? {
-        let mut parts = tags.parts(database, tag)?;
+        let mut levels = tags.levels(database, tag)?;
         match photos.get_mut(&photo) {
             _ if left_out.contains(&tag)
-                || parts.first().is_some_and(|top| top == INTERNAL_TAGS) => {}
-            Some((.., entry)) if people.contains(&tag) => entry.people.extend(parts.pop()),
-            Some((.., entry)) => entry.tags.push(parts),
+                || levels.first().is_some_and(|top| top == INTERNAL_TAGS) => {}
+            Some((.., entry)) if people.contains(&tag) => entry.people.extend(levels.pop()),
+            Some((.., entry)) => entry.tags.push(levels),
             None => {}
         }
     }
     Ok(())
 }
 
-/// Where a collection may be. digiKam names a disk or a share, and a path on it. The disk may be the database's, and
-/// the collection may have been copied together with the database.
-fn candidates(identifier: &str, path: &str, beside: &Path) -> impl Iterator<Item = PathBuf> {
+/// The folders where a collection may be, in order of preference. digiKam stores the `identifier` of a disk or share,
+/// and a `path` on it. The disk may now be mounted at any folder above the database, or the collection may have been
+/// copied together with the database.
+fn candidates(
+    identifier: &str,
+    path: &str,
+    database_folder: &Path,
+) -> impl Iterator<Item = PathBuf> {
     let values = identifier
         .split(['?', '&'])
         .filter_map(|pair| pair.split_once('='));
     let named = values.filter(|(key, _)| matches!(*key, "path" | "mountpath"));
     let named =
         named.map(|(_, folder)| PathBuf::from(&*percent_decode_str(folder).decode_utf8_lossy()));
-    let disks = named.chain(beside.ancestors().map(Path::to_owned));
+    let disks = named.chain(database_folder.ancestors().map(Path::to_owned));
     disks
         .map(move |disk| disk.join(path.trim_start_matches('/')))
-        .chain([beside.to_owned()])
+        .chain([database_folder.to_owned()])
 }

@@ -1,10 +1,11 @@
-//! Tags that name their parents, as digiKam and Lightroom store them. Lightroom's collections are like that too.
+//! Resolves hierarchical tags such as `Places/Italy/Rome`, which digiKam and Lightroom store as rows that each name
+//! their parent. Lightroom stores its collections in the same way.
 
 use std::collections::HashMap;
 
 use super::database::{Database, VALUE_BYTES};
 
-/// Bounds the time for tags that are their own parents.
+/// The most parents that are followed. This ends the search in a damaged database whose tags form a cycle.
 const LEVELS_MAX: usize = 32;
 
 /// The name and the parent of each tag.
@@ -12,7 +13,7 @@ const LEVELS_MAX: usize = 32;
 pub(super) struct TagTree(HashMap<i64, (Option<String>, Option<i64>)>);
 
 impl TagTree {
-    /// `query` gives the id, the name and the parent. A tag without a name is the root.
+    /// Reads all tags. `query` must select the id, the name and the parent's id. A tag without a name is the root.
     pub(super) fn read(database: &Database, query: &str) -> rusqlite::Result<TagTree> {
         database
             .rows(query, |row| {
@@ -21,16 +22,17 @@ impl TagTree {
             .map(TagTree)
     }
 
-    /// The parts of a tag, from general to specific.
-    pub(super) fn parts(&self, database: &Database, tag: i64) -> rusqlite::Result<Vec<String>> {
+    /// The names from the topmost parent down to `tag`, such as `["Places", "Italy", "Rome"]`. Empty for an unknown
+    /// tag.
+    pub(super) fn levels(&self, database: &Database, tag: i64) -> rusqlite::Result<Vec<String>> {
         let upwards =
             std::iter::successors(self.0.get(&tag), |(_, parent)| self.0.get(parent.as_ref()?));
-        let mut parts: Vec<_> = upwards
+        let mut levels: Vec<_> = upwards
             .take(LEVELS_MAX)
             .map_while(|(name, _)| name.clone())
             .collect();
-        database.count(parts.iter().map(|part| VALUE_BYTES + part.len()).sum())?;
-        parts.reverse();
-        Ok(parts)
+        database.charge(levels.iter().map(|level| VALUE_BYTES + level.len()).sum())?;
+        levels.reverse();
+        Ok(levels)
     }
 }

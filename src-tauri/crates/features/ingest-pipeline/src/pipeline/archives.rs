@@ -1,7 +1,10 @@
-//! Imports the files in archives a few at a time, so that they need no room twice.
+//! Imports the files inside ZIP and tar archives without unpacking everything first. A Takeout of 50 GB would otherwise
+//! need another 50 GB of temporary space. `scan.rs` calls [`unpack`] once, with all archives of an import.
 //!
-//! The first pass writes the folders of all archives with their text files, and with an empty file for each photo. The
-//! usual search pairs these. The second pass fills a few photos at a time, and empties each when it is imported.
+//! A photo and its JSON can be far apart, even in different archives, so there are two passes. The first pass writes a
+//! *skeleton* of each archive into a temporary folder: its folders, its text files in full, and an empty file for each
+//! other file. The ordinary [`Walk`] then pairs photos and sidecars in the skeletons. The second pass fills a few files
+//! at a time with their content, and empties each again when a worker has imported it.
 
 pub(crate) mod reading;
 pub(super) mod survey;
@@ -24,34 +27,37 @@ use kinfolio_formats::names::escaped_path;
 use kinfolio_stores::Cancel;
 use reading::{Refusal, Visit};
 
-/// Files that are unpacked at the same time.
+/// The most files that are unpacked and not imported yet. This bounds the temporary space.
 const UNPACKED_MAX: usize = 6;
 
+/// The endings of the archives that can be unpacked.
 const ENDINGS: [&str; 3] = [".zip", ".tgz", ".tar.gz"];
 
-/// The endings of archives, whether they can be opened or not.
+/// The endings of all archives, including those that cannot be unpacked.
 pub(super) const ALL_ENDINGS: [&str; 11] = [
     "zip", "tar", "tgz", "gz", "bz2", "xz", "zst", "7z", "rar", "iso", "dmg",
 ];
 
-/// A file that is needed until this is dropped.
+/// A guard for an unpacked file. Dropping it frees the file's space, and lets [`unpack`] unpack the next file.
 pub(super) struct Unpacked {
-    /// Its path for people, which begins with that of its archive.
-    pub(super) shown: PathBuf,
-    /// `None` if it stays, because it can describe other files.
+    /// The path to show to people: that of the archive, followed by the path inside it.
+    pub(super) display_path: PathBuf,
+    /// The temporary file to truncate. `None` for a text file, which stays because it can describe further photos.
     to_empty: Option<PathBuf>,
+    /// Tells [`unpack`] that this file is no longer needed.
     done: Sender<()>,
 }
 
 impl Drop for Unpacked {
     fn drop(&mut self) {
-        // At worst, it takes room until the import ends.
+        // If truncating fails, the file only takes space until the import ends.
         let _ = self.to_empty.as_ref().map(File::create);
         let _ = self.done.send(());
     }
 }
 
-/// The name without its ending, if it is that of an archive.
+/// The file name without its ending, if the ending is one of [`ENDINGS`]. Also serves as the test for an archive that
+/// can be unpacked.
 pub(super) fn stem(path: &Path) -> Option<&str> {
     let name = path.file_name()?.to_str()?;
     ENDINGS.iter().find_map(|ending| {
@@ -78,13 +84,14 @@ pub(super) fn is_takeout(path: &Path) -> bool {
         let mut is_takeout = false;
         let _ = for_each_file(path, &mut |name, _, _| {
             is_takeout = name.starts_with("Takeout");
+            // The error only stops the reading after the first file.
             Err(io::ErrorKind::Interrupted.into())
         });
         is_takeout || stem.to_lowercase().starts_with("takeout-")
     })
 }
 
-/// Visits everything but folders. Their paths cannot lead out of a folder.
+/// Calls `visit` for each entry of an archive, except folders. The paths are relative and contain no `..`.
 fn for_each_file(archive: &Path, visit: &mut Visit<'_>) -> io::Result<()> {
     let file = File::open(archive)?;
     let size = file.metadata()?.len();
@@ -102,8 +109,9 @@ fn is_zip(archive: &Path) -> bool {
         .is_some_and(|ending| ending.eq_ignore_ascii_case("zip"))
 }
 
-/// The parts that the numbers of the others skip. A missing last part cannot be noticed.
-fn missing_parts(archives: &[PathBuf]) -> Vec<String> {
+/// The names of the Takeout archives that are missing from the numbering: `takeout-X-002` if only 001 and 003 are
+/// given. A missing last archive cannot be noticed.
+fn missing_takeout_parts(archives: &[PathBuf]) -> Vec<String> {
     let mut exports: BTreeMap<&str, BTreeSet<u16>> = BTreeMap::new();
     for (export, number) in archives
         .iter()
@@ -125,7 +133,8 @@ fn missing_parts(archives: &[PathBuf]) -> Vec<String> {
     gaps.collect()
 }
 
-fn is_description(name: &Path) -> bool {
+/// Whether a file may describe photos, judged by its ending. The first pass unpacks such files in full.
+fn is_text_file(name: &Path) -> bool {
     name.extension().is_some_and(|ending| {
         ["json", "xmp", "csv", "moi", "ini", "xml"]
             .iter()
@@ -140,27 +149,32 @@ fn write(path: &Path, time: Option<SystemTime>, content: &mut dyn Read) -> io::R
     time.map_or(Ok(()), |time| file.set_modified(time))
 }
 
-/// An archive whose folders are written.
-struct Listed<'a> {
+/// The result of the first pass for one archive.
+struct Skeleton<'a> {
     archive: &'a Path,
-    /// Its size and time before it was read.
-    version: Option<(u64, SystemTime)>,
+    /// The archive's size and time before the first pass, to notice if it changes during the import.
+    size_and_time: Option<(u64, SystemTime)>,
+    /// The temporary folder that has the skeleton.
     tree: PathBuf,
-    /// Where the files are whose names were taken already, by their numbers in the archive.
+    /// The paths of the entries whose own paths were already taken, by their numbers in the archive. An archive can
+    /// contain the same path twice.
     renamed: HashMap<u64, PathBuf>,
-    /// The text files that could not be unpacked. They stay as empty files, so that their photos are known to have one.
+    /// The text files that could not be unpacked. They stay as empty files, so that the walk still pairs them with
+    /// their photos. Those photos are then hidden, because the lost text may have said so.
     damaged: Vec<PathBuf>,
 }
 
-type PassOn<'a> = dyn Fn(Found, Option<Unpacked>) + 'a;
+/// Receives each result. For a file from an archive, the content exists until the [`Unpacked`] is dropped.
+type Emit<'a> = dyn Fn(Found, Option<Unpacked>) + 'a;
 
-fn version(archive: &Path) -> Option<(u64, SystemTime)> {
+fn size_and_time(archive: &Path) -> Option<(u64, SystemTime)> {
     fs::metadata(archive)
         .and_then(|found| Ok((found.len(), found.modified()?)))
         .ok()
 }
 
-fn go_on(stop: &Cancel) -> io::Result<()> {
+/// Returns an error once the import is cancelled, which ends [`for_each_file`].
+fn check_cancelled(stop: &Cancel) -> io::Result<()> {
     if stop.is_cancelled() {
         Err(io::ErrorKind::Interrupted.into())
     } else {
@@ -168,7 +182,8 @@ fn go_on(stop: &Cancel) -> io::Result<()> {
     }
 }
 
-fn why_unread(error: io::Error) -> Message {
+/// The receipt's reason for an error that occurred while an archive was read.
+fn unreadable_reason(error: io::Error) -> Message {
     match error.downcast() {
         Ok(Refusal(reason)) => reason,
         Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => messages::ARCHIVE_CUT.into(),
@@ -177,78 +192,83 @@ fn why_unread(error: io::Error) -> Message {
     }
 }
 
-/// The first pass. `None` if nothing of the archive can be used.
-fn list<'a>(
+/// The first pass: writes the skeleton of `archive` into `tree`. Returns `None` if nothing of the archive can be used,
+/// or if the import is cancelled.
+fn write_skeleton<'a>(
     archive: &'a Path,
     tree: PathBuf,
     stop: &Cancel,
-    pass_on: &PassOn<'_>,
-) -> Option<Listed<'a>> {
-    let version = version(archive);
+    emit: &Emit<'_>,
+) -> Option<Skeleton<'a>> {
+    let size_and_time = size_and_time(archive);
     let mut renamed = HashMap::new();
     let mut number = 0;
     let mut damaged = Vec::new();
-    let ended = for_each_file(archive, &mut |name, time, content| {
+    let read_result = for_each_file(archive, &mut |name, time, content| {
         number += 1;
         let Some(content) = content else {
-            pass_on(
+            emit(
                 Found::Elsewhere {
                     path: escaped_path(&archive.join(name)),
                     reason: messages::SPECIAL.into(),
                 },
                 None,
             );
-            return go_on(stop);
+            return check_cancelled(stop);
         };
         let mut path = tree.join(name);
+        // The path is taken by an earlier entry, so this entry goes into a folder that is named after its number.
         while path.exists() {
             path = tree
                 .join(number.to_string())
                 .join(path.strip_prefix(&tree).unwrap_or(name));
             renamed.insert(number, path.clone());
         }
-        let length = if is_description(name) {
+        // One byte more than the limit lets later steps see that a text file is too large.
+        let length = if is_text_file(name) {
             SIDECAR_BYTES_MAX as u64 + 1
         } else {
             0
         };
         if let Err(error) = write(&path, time, &mut content.take(length)) {
-            pass_on(rejected(&archive.join(name), walk::reason(&error)), None);
-            if is_description(name) && File::create(&path).is_ok() {
+            emit(rejected(&archive.join(name), walk::reason(&error)), None);
+            if is_text_file(name) && File::create(&path).is_ok() {
                 damaged.push(path);
             } else {
                 let _ = files::remove_file(path);
             }
         }
-        go_on(stop)
+        check_cancelled(stop)
     });
-    match ended {
+    match read_result {
         Err(_) if stop.is_cancelled() => return None,
         Err(error) => {
-            let is_cut = error.kind() == io::ErrorKind::UnexpectedEof;
-            pass_on(rejected(archive, why_unread(error)), None);
-            if !is_cut {
+            // The files before the end of a truncated download are intact, and are imported.
+            let is_truncated = error.kind() == io::ErrorKind::UnexpectedEof;
+            emit(rejected(archive, unreadable_reason(error)), None);
+            if !is_truncated {
                 return None;
             }
         }
         Ok(()) if is_zip(archive) && survey::hides_files(archive).unwrap_or(false) => {
-            pass_on(rejected(archive, messages::ARCHIVE_HIDES_FILES), None);
+            emit(rejected(archive, messages::ARCHIVE_HIDES_FILES), None);
         }
         Ok(()) => {}
     }
-    tree.is_dir().then_some(Listed {
+    tree.is_dir().then_some(Skeleton {
         archive,
-        version,
+        size_and_time,
         tree,
         renamed,
         damaged,
     })
 }
 
-/// Unpacks below `folder`, and passes the files on one after the other. Returns when all of them are imported.
-pub(super) fn import(archives: &[PathBuf], folder: &Path, stop: &Cancel, pass_on: &PassOn<'_>) {
-    for path in missing_parts(archives) {
-        pass_on(
+/// Runs both passes below the temporary `folder`, and calls `emit` for each file. Returns when the receiver has dropped
+/// every [`Unpacked`], so that the caller can delete `folder`.
+pub(super) fn unpack(archives: &[PathBuf], folder: &Path, stop: &Cancel, emit: &Emit<'_>) {
+    for path in missing_takeout_parts(archives) {
+        emit(
             Found::Rejected {
                 path,
                 reason: messages::PART_MISSING.into(),
@@ -256,116 +276,134 @@ pub(super) fn import(archives: &[PathBuf], folder: &Path, stop: &Cancel, pass_on
             None,
         );
     }
-    let all = archives.iter().enumerate().filter_map(|(number, archive)| {
-        list(
+    let skeletons = archives.iter().enumerate().filter_map(|(number, archive)| {
+        write_skeleton(
             archive,
             folder
                 .join(number.to_string())
                 .join(archive.file_name().unwrap_or_default()),
             stop,
-            pass_on,
+            emit,
         )
     });
-    let all: Vec<_> = all.collect();
-    let roots: Vec<_> = all.iter().map(|one| one.tree.clone()).collect();
-    let mut wanted = HashMap::new();
-    // `Trip` and `trip` are one folder on Windows and macOS.
-    let on_disk = |path: &Path| path.canonicalize().unwrap_or_else(|_| path.to_owned());
-    let damaged = all.iter().flat_map(|one| &one.damaged);
-    let damaged: HashSet<_> = damaged.map(|path| on_disk(path)).collect();
-    let is_damaged = |path: &Path| !damaged.is_empty() && damaged.contains(&on_disk(path));
+    let skeletons: Vec<_> = skeletons.collect();
+    let roots: Vec<_> = skeletons
+        .iter()
+        .map(|skeleton| skeleton.tree.clone())
+        .collect();
+    // The walk's result for each file of the skeletons. The second pass removes each file that it unpacks.
+    let mut pending_files = HashMap::new();
+    // Paths are compared in canonical form, because `Trip` and `trip` are one folder on Windows and macOS.
+    let canonical = |path: &Path| path.canonicalize().unwrap_or_else(|_| path.to_owned());
+    let damaged = skeletons.iter().flat_map(|skeleton| &skeleton.damaged);
+    let damaged: HashSet<_> = damaged.map(|path| canonical(path)).collect();
+    let is_damaged = |path: &Path| !damaged.is_empty() && damaged.contains(&canonical(path));
     for mut found in Walk::new(&roots, Vec::new()).found() {
         if let Found::File {
-            beside: Some(beside),
+            describing_files: Some(describing_files),
             ..
         } = &mut found
         {
-            doubt::without_damaged(beside, is_damaged);
+            doubt::remove_damaged_sidecars(describing_files, is_damaged);
         }
         match &found {
-            // It was rejected in the first pass.
+            // The first pass has already rejected this file.
             Found::File { path, .. } | Found::LeftOut { path, .. } if is_damaged(path) => {}
             Found::File { path, .. } | Found::LeftOut { path, .. } => {
-                drop(wanted.insert(on_disk(path), found));
+                drop(pending_files.insert(canonical(path), found));
             }
             Found::Folder(_) => {}
-            Found::Elsewhere { .. } | Found::Rejected { .. } => pass_on(found, None),
+            Found::Elsewhere { .. } | Found::Rejected { .. } => emit(found, None),
         }
     }
+    // The second pass.
     let (done, finished) = channel();
-    let mut unpacked = 0;
-    for Listed {
+    let mut unpacked_count = 0;
+    for Skeleton {
         archive,
-        version: before,
+        size_and_time: before,
         tree,
         renamed,
         ..
-    } in all
+    } in skeletons
     {
         let mut number = 0;
         let has_unclear_names = survey::has_unclear_names(archive);
-        let ended = for_each_file(archive, &mut |name, time, content| {
+        let read_result = for_each_file(archive, &mut |name, time, content| {
             number += 1;
             let path = renamed
                 .get(&number)
                 .cloned()
                 .unwrap_or_else(|| tree.join(name));
-            let Some((content, mut found)) =
-                content.and_then(|content| Some((content, wanted.remove(&on_disk(&path))?)))
+            let Some((content, mut found)) = content
+                .and_then(|content| Some((content, pending_files.remove(&canonical(&path))?)))
             else {
-                return go_on(stop);
+                return check_cancelled(stop);
             };
-            if let Found::File { beside, .. } = &mut found {
+            if let Found::File {
+                describing_files, ..
+            } = &mut found
+            {
                 if stem(name).is_some() {
-                    beside.get_or_insert_default().advice = Some(messages::ARCHIVE_INSIDE.into());
+                    describing_files.get_or_insert_default().advice =
+                        Some(messages::ARCHIVE_INSIDE.into());
                 } else if has_unclear_names && !name.as_os_str().is_ascii() {
-                    let advice = &mut beside.get_or_insert_default().advice;
+                    let advice = &mut describing_files.get_or_insert_default().advice;
                     advice.get_or_insert(messages::ARCHIVE_CODE_PAGE.into());
                 }
             }
-            if unpacked == UNPACKED_MAX && finished.recv().is_ok() {
-                unpacked -= 1;
+            // Wait until a worker has finished a file.
+            if unpacked_count == UNPACKED_MAX && finished.recv().is_ok() {
+                unpacked_count -= 1;
             }
-            unpacked += 1;
-            let is_whole = is_description(name)
+            unpacked_count += 1;
+            debug_assert!(
+                unpacked_count <= UNPACKED_MAX,
+                "too many files are unpacked"
+            );
+            let is_already_unpacked = is_text_file(name)
                 && fs::metadata(&path).is_ok_and(|found| found.len() <= SIDECAR_BYTES_MAX as u64);
-            let written = if is_whole {
+            let written = if is_already_unpacked {
                 Ok(())
             } else {
                 write(&path, time, content)
             };
             let file = Unpacked {
-                shown: archive.join(name),
-                to_empty: (!is_whole).then_some(path),
+                display_path: archive.join(name),
+                to_empty: (!is_already_unpacked).then_some(path),
                 done: done.clone(),
             };
             match written {
-                Ok(()) => pass_on(found, Some(file)),
-                Err(error) => pass_on(rejected(&file.shown, walk::reason(&error)), None),
+                Ok(()) => emit(found, Some(file)),
+                Err(error) => emit(rejected(&file.display_path, walk::reason(&error)), None),
             }
-            go_on(stop)
+            check_cancelled(stop)
         });
         if stop.is_cancelled() {
             break;
         }
-        let reason = ended.map_or_else(|error| walk::reason(&error), |()| messages::CHANGED.into());
-        let tree = on_disk(&tree);
-        for (path, found) in wanted.extract_if(|path, _| path.starts_with(&tree)) {
+        // The files that are still left were seen in the first pass and not in the second. Either reading failed, or
+        // the archive has changed.
+        let reason =
+            read_result.map_or_else(|error| walk::reason(&error), |()| messages::CHANGED.into());
+        let tree = canonical(&tree);
+        for (path, found) in pending_files.extract_if(|path, _| path.starts_with(&tree)) {
             let reason = match found {
-                // A folder that the search has not opened is none of the archive's files.
+                // A folder that the walk did not enter is no entry of the archive, and keeps the walk's reason.
                 Found::LeftOut { reason, .. } if path.is_dir() => reason,
                 _ => reason.clone(),
             };
-            let shown = archive.join(path.strip_prefix(&tree).unwrap_or(&path));
-            pass_on(rejected(&shown, reason), None);
+            let display_path = archive.join(path.strip_prefix(&tree).unwrap_or(&path));
+            emit(rejected(&display_path, reason), None);
         }
-        if version(archive).is_some_and(|now| Some(now) != before) {
-            pass_on(rejected(archive, messages::CHANGED), None);
+        if size_and_time(archive).is_some_and(|now| Some(now) != before) {
+            emit(rejected(archive, messages::CHANGED), None);
         }
     }
-    for path in wanted.keys().take_while(|_| !stop.is_cancelled()) {
-        pass_on(rejected(path, messages::CHANGED), None);
+    for path in pending_files.keys().take_while(|_| !stop.is_cancelled()) {
+        emit(rejected(path, messages::CHANGED), None);
     }
+    // The channel closes when the last `Unpacked` is dropped.
     drop(done);
     finished.iter().for_each(drop);
 }
@@ -390,7 +428,7 @@ mod tests {
             }
         }
         let results = std::cell::RefCell::new(Vec::new());
-        import(
+        unpack(
             &archives,
             &folder.path().join("unpacked"),
             &Cancel::new(),
@@ -418,7 +456,7 @@ mod tests {
             "takeout-2019.zip",
         ];
         assert_eq!(
-            missing_parts(&names.map(PathBuf::from)),
+            missing_takeout_parts(&names.map(PathBuf::from)),
             ["takeout-a-001", "takeout-a-003"]
         );
     }

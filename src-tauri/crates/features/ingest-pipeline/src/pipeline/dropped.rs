@@ -1,5 +1,9 @@
-//! Applies the rules for exports to a folder that is dropped on a browser. The browser sends the paths of all files and
-//! the text files among them. It gets the details of each file, and sends them with it as a further sidecar.
+//! Reads an export of iCloud, Facebook, Instagram or Flickr that somebody drops on a browser. `ingest/upload.rs` calls
+//! it before any photo is uploaded.
+//!
+//! A browser uploads files one by one, but one text file of an export describes many photos. So the browser first sends
+//! all paths, and [`lists`] picks the text files among them. The browser sends those files, and [`details`] returns a
+//! small sidecar for each photo. The browser then uploads each photo with that sidecar.
 
 use std::collections::{HashMap, HashSet};
 use std::path::Path;
@@ -7,11 +11,11 @@ use std::path::Path;
 use kinfolio_messages::Message;
 
 use super::upload_plan::levels;
-use crate::exports::{Exports, Files, Told, has_name_of_details};
+use crate::exports::{ExportInfo, Exports, Files, has_details_list_name};
 use crate::messages;
 use crate::other_libraries;
 
-/// Gets the text file at this position in the list of paths.
+/// Returns the content of the text file at this position in the list of paths.
 pub type ReadText<'a> = dyn Fn(usize) -> Result<Vec<u8>, String> + 'a;
 
 /// What an export says about a dropped file.
@@ -25,12 +29,16 @@ pub struct DroppedDetails {
     pub advice: Option<Message>,
 }
 
+/// The dropped files, in the form that the readers of exports need.
 struct Dropped<'a> {
+    /// The position of each file in the list of paths.
     positions: HashMap<&'a Path, usize>,
     /// The files, and the folders above them.
     existing: HashSet<&'a Path>,
-    with_details: HashSet<&'a Path>,
-    /// The libraries of Apple Photos. Their databases are too large to be sent first.
+    /// The folders that have a details list of iCloud.
+    folders_with_details_list: HashSet<&'a Path>,
+    /// The libraries of Apple Photos. Their databases are too large to be sent first, so nothing tells which of their
+    /// photos are hidden, and all of them are.
     libraries: HashSet<&'a Path>,
     read: &'a ReadText<'a>,
 }
@@ -38,11 +46,11 @@ struct Dropped<'a> {
 impl<'a> Dropped<'a> {
     fn new(paths: &'a [String], read: &'a ReadText<'a>) -> Self {
         let paths = || paths.iter().map(Path::new);
-        let lists = paths().filter(|path| has_name_of_details(path));
+        let lists = paths().filter(|path| has_details_list_name(path));
         Self {
             positions: paths().zip(0..).collect(),
             existing: paths().flat_map(levels).collect(),
-            with_details: lists.filter_map(Path::parent).collect(),
+            folders_with_details_list: lists.filter_map(Path::parent).collect(),
             libraries: paths()
                 .filter_map(other_libraries::apple_library_of)
                 .collect(),
@@ -56,12 +64,12 @@ impl<'a> Dropped<'a> {
 }
 
 impl Files for Dropped<'_> {
-    fn has(&self, path: &Path) -> bool {
+    fn exists(&self, path: &Path) -> bool {
         self.existing.contains(path)
     }
 
-    fn has_details(&self, folder: &Path) -> bool {
-        self.with_details.contains(folder)
+    fn has_details_list(&self, folder: &Path) -> bool {
+        self.folders_with_details_list.contains(folder)
     }
 
     fn read(&self, path: &Path) -> Result<Vec<u8>, String> {
@@ -69,7 +77,8 @@ impl Files for Dropped<'_> {
     }
 }
 
-/// The positions of the text files that [`details`] reads. `None` if it would say nothing.
+/// The positions of the text files that [`details`] needs. Returns `None` if there is no need to call [`details`]. A
+/// library of Apple Photos needs the call although it has no text files.
 #[must_use]
 pub fn lists(paths: &[String]) -> Option<Vec<usize>> {
     let read = |_| Ok(Vec::new());
@@ -79,10 +88,10 @@ pub fn lists(paths: &[String]) -> Option<Vec<usize>> {
     (!lists.is_empty() || !dropped.libraries.is_empty()).then_some(lists)
 }
 
-/// What the exports among these paths say, for each file that they know.
+/// The sidecar and the receipt's note for each file that an export among `paths` describes.
 #[must_use]
 pub fn details(paths: &[String], read: &ReadText<'_>) -> Vec<DroppedDetails> {
-    let details = |(file, Told { entry, advice }): (usize, Told)| {
+    let details = |(file, ExportInfo { entry, advice }): (usize, ExportInfo)| {
         if entry.is_deleted {
             return DroppedDetails {
                 file,
@@ -96,19 +105,20 @@ pub fn details(paths: &[String], read: &ReadText<'_>) -> Vec<DroppedDetails> {
             advice,
         }
     };
-    told(paths, read).into_iter().map(details).collect()
+    export_infos(paths, read).into_iter().map(details).collect()
 }
 
-pub(crate) fn told(paths: &[String], read: &ReadText<'_>) -> Vec<(usize, Told)> {
+/// What the exports say about each file that they know, with the file's position in `paths`.
+pub(crate) fn export_infos(paths: &[String], read: &ReadText<'_>) -> Vec<(usize, ExportInfo)> {
     let dropped = Dropped::new(paths, read);
     let exports = Exports::read(&dropped, paths.iter().map(Into::into));
     let about = |(file, path): (usize, &String)| {
-        let mut told = exports.about(&dropped, Path::new(path));
+        let mut info = exports.about(&dropped, Path::new(path));
         if dropped.is_in_library(Path::new(path)) {
-            told.get_or_insert_default()
-                .doubt(messages::LIBRARY_IN_BROWSER);
+            info.get_or_insert_default()
+                .hide_in_doubt(messages::LIBRARY_IN_BROWSER);
         }
-        Some((file, told?))
+        Some((file, info?))
     };
     paths.iter().enumerate().filter_map(about).collect()
 }

@@ -1,4 +1,5 @@
-//! What the pipeline asks about each file that it has hashed. It keeps no list of files itself.
+//! The questions that the pipeline asks its caller about each file, above all whether the library has it already. The
+//! pipeline does not know the catalogue, so `ingest/admission/duplicates.rs` implements the answers.
 
 use std::path::Path;
 
@@ -6,45 +7,53 @@ use kinfolio_metadata::{Drawing, FileHash, Picture};
 
 use super::outcome::Prepared;
 
-/// Says which originals are new. All workers ask it before they make previews, so that a duplicate costs only its hash.
+/// Tells the pipeline which originals are new. All workers call it concurrently, and before they make previews, so that
+/// a duplicate costs only its hash.
 pub trait Duplicates: Send + Sync {
     /// Whether the library or this import has an original at the moment.
     fn presence(&self, id: &FileHash) -> Presence;
 
-    /// Makes a new original [`Presence::Reserved`]. Of all calls for one id, only the first returns true. That caller
-    /// must report its file as new, or the import must fail, because the other files count as duplicates of it.
+    /// Claims a new original, which is [`Presence::Reserved`] from then on. Of all calls for one id, only the first
+    /// returns true.
+    ///
+    /// The caller that gets true must report its file as new, or the import must fail. Other files with the same bytes
+    /// count as its duplicates, so the photo would otherwise be missing although the receipt calls it known.
     fn reserve(&self, id: FileHash) -> bool;
 
-    /// An original whose previews show this picture, and what they have shown.
+    /// Another original with the same picture, whose previews the new file can share, and what drawing them has found.
     fn drawn_like(&self, _picture: &Picture) -> Option<(FileHash, Drawing)> {
         None
     }
 
-    /// Whether a photo was imported from a path. A new file there needs its previews at once, to be compared with it.
+    /// Whether a photo was imported from this path before. A new file there needs its previews at once, because it is
+    /// compared with that photo.
     fn knows_path(&self, _path: &Path) -> bool {
         false
     }
 
-    /// Why a new file is not imported, after all that is known about the file that was at its path.
+    /// Whether a new file must not be imported after all, now that it has been read and can be compared with the file
+    /// that was at its path.
     fn refusal(&self, _file: &Prepared) -> Option<Refusal> {
         None
     }
 
-    /// Whether a file stays in place although the import copies others. Without its `id`: whether it may.
+    /// Whether this file stays in place although the import copies other files. The pipeline first asks without an id
+    /// whether that is possible. Only then does it hash the file, and ask again with the id.
     fn stays_in_place(&self, _path: &Path, _id: Option<&FileHash>) -> bool {
         false
     }
 }
 
-/// Why a file that has taken the place of a known one is not imported.
+/// Why a file that has replaced a known file is not imported.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Refusal {
-    /// It is a version of a photo that this import may not bring back. Its original is [`Presence::Refused`] from then
-    /// on.
+    /// The file is a version of a purged photo, which this import may not bring back. Its original is
+    /// [`Presence::Refused`] from then on.
     Purged,
-    /// It is the known file with damage.
+    /// The file is a damaged copy of the known file.
     Damaged {
-        /// Whether a person has asked for it, and so has to be told that the import is incomplete.
+        /// Whether a person has started the import. The file is then rejected, so that the import counts as incomplete.
+        /// Otherwise it is only left out.
         is_asked_for: bool,
     },
 }
@@ -52,12 +61,12 @@ pub enum Refusal {
 /// Whether an original is there already.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Presence {
-    /// Neither the ledger nor this import has it.
+    /// Neither the ledger nor this import has the original.
     New,
-    /// Another file of this import brings it.
+    /// Another file of this import has the same bytes, and is being stored.
     Reserved,
-    /// The ledger has it. The stored copy may still be missing or damaged.
+    /// The ledger has the original. The stored copy may still be missing or damaged.
     Recorded,
-    /// It was deleted for good, and this import may not bring it back.
+    /// The original was purged, and this import may not bring it back.
     Refused,
 }

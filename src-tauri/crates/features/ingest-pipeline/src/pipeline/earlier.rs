@@ -1,4 +1,8 @@
-//! Pairs the photos and JSON files of a Takeout with those that earlier imports have added.
+//! Pairs the photos and JSON files of a Takeout with those that earlier imports have added, so that the archives of a
+//! Takeout can be imported one by one.
+//!
+//! There are two directions. A new photo gets the details of a JSON file that is already in the library. And a new JSON
+//! file adds its details, or its album, to photos that are already there. `late_json.rs` reads the files.
 
 use std::path::Path;
 use std::sync::Arc;
@@ -14,7 +18,7 @@ use kinfolio_stores::metadata;
 
 use super::Pipeline;
 
-/// The files of a Takeout that earlier imports have added.
+/// Searches the library for the files that earlier imports have added from other archives of a Takeout.
 pub trait EarlierParts: Send + Sync {
     /// The photo that a JSON file describes, and its edited versions.
     fn photos(&self, json: &LateJson) -> Vec<DescribedPhoto>;
@@ -25,21 +29,22 @@ pub trait EarlierParts: Send + Sync {
     /// The photos that were imported from a folder with this name.
     fn in_folder(&self, folder: &str) -> Vec<DescribedPhoto>;
 
-    /// The JSON file about the album that this folder is.
+    /// The JSON file about the album whose photos are in this folder.
     fn album_json(&self, folder: &str) -> Option<FileHash>;
 }
 
-/// A JSON file in the library.
+/// A JSON file that an earlier import has stored because its photo was not there.
 #[derive(Clone, Copy, Debug)]
 pub struct EarlierJson {
-    /// Its original.
+    /// The hash of its original.
     pub id: FileHash,
-    /// Whether it is hidden.
+    /// Whether the file is hidden in the library.
     pub is_hidden: bool,
 }
 
 impl Pipeline {
-    /// The photos in the library that a JSON file describes, with what the file adds to them. Empty for other files.
+    /// If `path` is the JSON about a photo, the matching photos in the library with the details that they get. Empty
+    /// for other files.
     pub(super) fn described_photos(
         &self,
         path: &Path,
@@ -59,7 +64,7 @@ impl Pipeline {
         earlier.photos(&json).into_iter().map(described).collect()
     }
 
-    /// The photos in the library that belong to the album which a JSON file describes. Empty for other files.
+    /// If `path` is the JSON about an album, the photos in the library that join this album. Empty for other files.
     pub(super) fn album_photos(
         &self,
         path: &Path,
@@ -81,7 +86,7 @@ impl Pipeline {
         photos.map(|photo| (photo, described.clone())).collect()
     }
 
-    /// The title of the album that a photo's folder is, if an earlier import has added the JSON about it.
+    /// The title of the album of a photo's folder, if an earlier import has stored the JSON about that album.
     pub(super) fn earlier_album(&self, photo: &Path, folder: &str) -> Option<Arc<str>> {
         let is_json = photo
             .extension()
@@ -91,12 +96,12 @@ impl Pipeline {
         late_json::album_title(&self.originals.path(&earlier.album_json(folder)?)).map(Into::into)
     }
 
-    /// Gives a photo of a Takeout the stored JSON about it, if an earlier import has added that.
+    /// If an earlier import has stored the JSON about this photo of a Takeout, makes that file the photo's sidecar.
     pub(super) fn add_earlier_json(
         &self,
         photo: &Path,
         folder: &str,
-        beside: &mut DescribingFiles,
+        describing_files: &mut DescribingFiles,
     ) {
         let find = || {
             let earlier = self.earlier.as_ref();
@@ -104,10 +109,10 @@ impl Pipeline {
             earlier.json(folder, &names::escaped(photo.file_name()?))
         };
         let Some(json) = find() else { return };
-        beside.json = Some(self.originals.path(&json.id)).filter(|path| path.is_file());
-        // What a hidden file says must not appear on a photo that is shown.
+        describing_files.json = Some(self.originals.path(&json.id)).filter(|path| path.is_file());
+        // The details in a hidden file must not appear on a visible photo, so the photo is hidden too.
         if json.is_hidden {
-            beside.entry.get_or_insert_default().hidden = true;
+            describing_files.entry.get_or_insert_default().hidden = true;
         }
     }
 }

@@ -1,4 +1,5 @@
-//! Each reader at a usual size and at ten times that size. Its allocations must grow no faster than its input.
+//! Tests that no reader of exports, archives or databases is quadratic. Each reader runs at a usual size and at ten
+//! times that size, and its allocations must grow no faster than its input.
 
 use std::cell::Cell;
 use std::fs::{self, File};
@@ -48,24 +49,24 @@ fn scan(folder: &Path) -> usize {
     let count = |found, _unpacked| {
         if let Found::File {
             path,
-            beside: Some(beside),
+            describing_files: Some(describing_files),
             ..
         } = found
             && path.extension().is_some_and(|ending| ending == "jpg")
         {
-            let details = beside.read().details.united();
+            let details = describing_files.read().details.united();
             let has_details =
                 details.favorite || details.caption.is_some() || !details.albums.is_empty();
             described.set(described.get() + usize::from(has_details));
         }
     };
     let scan = Scan {
-        own: [&blobs, &blobs],
+        store_dirs: [&blobs, &blobs],
         scratch: library.path(),
         stop: &Cancel::new(),
-        downloads: false,
-        opens: &|path| super::archives::stem(path).is_some(),
-        pass_on: &count,
+        downloads_online_files: false,
+        should_unpack: &|path| super::archives::stem(path).is_some(),
+        emit: &count,
     };
     scan.run(vec![folder.to_owned()]).unwrap();
     described.get()

@@ -1,4 +1,9 @@
-//! Hashes the files of folders and archives, and imports nothing.
+//! Hashes the files of folders and archives without importing them. `ingest/check.rs` uses this for `kinfolio check`,
+//! which tells people whether they can delete a card or a folder.
+//!
+//! People delete files because of this result, so it is stricter than an import. A picture that an import would leave
+//! out, such as one in another program's trash, is hashed all the same. And a file whose content cannot be verified,
+//! such as a placeholder for a file in a cloud, is [`Content::Unknown`] and so never safe.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
@@ -25,19 +30,22 @@ const OTHER_PICTURES: [&str; 10] = [
     "xcf", "psb", "kra", "ora", "exr", "hdr", "tga", "pcd", "mxf", "ogv",
 ];
 
-/// What a file has turned out to be.
+/// The result for one file.
 #[derive(Debug)]
 pub enum Content {
-    /// It has this hash. The message says why an import leaves it out, although it is a picture or a video.
+    /// The file has this hash. If there is a message, the file may be a picture or a video that an import leaves out
+    /// for that reason.
     Hashed(FileHash, Option<Message>),
-    /// An import leaves it out or only reads it.
+    /// An import leaves the file out or only reads it, for this reason. Either the file is no picture or video, or the
+    /// source only refers to it, by a link or in a database.
     LeftOut(Message),
-    /// Nothing can be said about it.
+    /// The file cannot be judged, for this reason.
     Unknown(Message),
 }
 
 impl Pipeline {
-    /// Calls `each` for every file, with its escaped path. An archive that is not in the library itself is opened.
+    /// Calls `each` for every file in `paths`, with its escaped path. An archive is opened and its files are listed,
+    /// unless the library has the archive itself as an original. The archives of a Takeout are always opened.
     ///
     /// # Errors
     /// The scratch folder cannot be written.
@@ -48,12 +56,13 @@ impl Pipeline {
         each: &dyn Fn(String, Content),
     ) -> io::Result<()> {
         let is_known = |path: &Path| file_check::hash(path).is_ok_and(|id| self.is_recorded(&id));
-        let opens = |path: &Path| {
+        let should_unpack = |path: &Path| {
             archives::is_takeout(path) || archives::stem(path).is_some() && !is_known(path)
         };
-        let pass_on = |found, unpacked: Option<Unpacked>| {
+        let emit = |found, unpacked: Option<Unpacked>| {
             let (path, left_out) = match found {
-                // Its photo is in another part of the Takeout.
+                // This is a Takeout's JSON without a photo beside it. The photo is in another archive, and is checked
+                // there.
                 Found::File { path, folder, .. }
                     if late_json::read(&path, &folder).is_some()
                         || late_json::is_about_album(&path, &folder)
@@ -67,46 +76,49 @@ impl Pipeline {
                 Found::Rejected { path, reason } if reason != messages::PART_MISSING.into() => {
                     return each(path, Content::Unknown(reason));
                 }
+                // A missing archive of a Takeout is no file that anybody could delete.
                 Found::Rejected { .. } | Found::Folder(_) => return,
             };
             let content =
                 content(&path, left_out).unwrap_or_else(|error| Content::Unknown(reason(&error)));
             each(
-                escaped_path(unpacked.as_ref().map_or(&path, |file| &file.shown)),
+                escaped_path(unpacked.as_ref().map_or(&path, |file| &file.display_path)),
                 content,
             );
         };
         Scan {
-            own: [self.originals.dir(), self.previews.dir()],
+            store_dirs: [self.originals.dir(), self.previews.dir()],
             scratch: &self.options.scratch,
             stop,
-            downloads: false,
-            opens: &opens,
-            pass_on: &pass_on,
+            downloads_online_files: false,
+            should_unpack: &should_unpack,
+            emit: &emit,
         }
         .run(paths)
     }
 }
 
+/// Judges one file. `left_out` is the reason why an import would leave it out, if it would.
 fn content(path: &Path, left_out: Option<Message>) -> io::Result<Content> {
     let before = fs::metadata(path)?;
     match left_out {
+        // The walk did not enter this folder, so its files are unknown.
         Some(reason) if before.is_dir() => {
             return fs::read_dir(path).map(|_| Content::Unknown(reason));
         }
-        // Nobody can tell which photos it has, and it may be one of the copies that count.
+        // Nothing tells which photos an encrypted backup has, and it may be one of the copies that make a photo safe.
         Some(reason) if reason == messages::OF_BACKUP.into() => {
             return Ok(Content::Unknown(reason));
         }
         _ if kinfolio_common::platform::is_online_only(path) => {
             return Ok(Content::Unknown(messages::ONLINE_ONLY.into()));
         }
-        // Deleting it deletes the file on the server, also in a folder that an import leaves out.
+        // Deleting a placeholder deletes the file on the server, even in a folder that an import leaves out.
         _ if let Some(reason) = why_placeholder(path) => return Ok(Content::Unknown(reason)),
         Some(reason) if !before.is_file() || !may_be_picture(path, before.len())? => {
             return Ok(Content::LeftOut(reason));
         }
-        // It may stand for a file in a cloud.
+        // An empty file may be a placeholder for a file in a cloud.
         _ if before.len() == 0 => return Ok(Content::Unknown(messages::EMPTY.into())),
         _ => {}
     }
@@ -123,20 +135,23 @@ fn content(path: &Path, left_out: Option<Message>) -> io::Result<Content> {
     )
 }
 
-/// Whether a file lies where a library or a backup keeps an original, and so may be one of the copies that count.
+/// Whether a file has the path at which a library or a backup keeps this original. It may then be one of the copies
+/// that make the photo safe, and must not be called safe to delete.
 fn is_stored_copy(path: &Path, id: FileHash) -> bool {
     let name = id.to_string();
     path.file_name()
-        .is_some_and(|own| own.as_encoded_bytes().starts_with(name.as_bytes()))
+        .is_some_and(|actual| actual.as_encoded_bytes().starts_with(name.as_bytes()))
         && path.with_file_name(name).ends_with(id.key())
 }
 
-/// Damaged pictures and archives count too. macOS names its own files after photos.
+/// Whether a file may be or contain a picture or video, by its name or by its content. The name alone is enough, so
+/// that damaged pictures and archives count. The exception is the metadata that macOS writes as `._a.jpg`.
 fn may_be_picture(path: &Path, size: u64) -> io::Result<bool> {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    let is_of_macos = name.starts_with("._");
-    let is_other = archives::has_any_ending(path, &archives::ALL_ENDINGS)
+    let is_macos_metadata = name.starts_with("._");
+    let is_archive_or_rare_format = archives::has_any_ending(path, &archives::ALL_ENDINGS)
         || archives::has_any_ending(path, &OTHER_PICTURES);
-    let is_named_so = !is_of_macos && (has_media_name(path) || is_other);
-    Ok(is_named_so || sniff::sniff(&Source::new(path, size, None).head()?).kind != Kind::File)
+    let has_picture_name =
+        !is_macos_metadata && (has_media_name(path) || is_archive_or_rare_format);
+    Ok(has_picture_name || sniff::sniff(&Source::new(path, size, None).head()?).kind != Kind::File)
 }

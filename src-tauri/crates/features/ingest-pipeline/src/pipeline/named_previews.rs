@@ -1,4 +1,5 @@
-//! Replaces the previews that somebody has named by their originals, or says why that is not possible.
+//! Handles paths given to an import that are only another program's previews. `scan.rs` calls [`replace`] before the
+//! walk, which swaps each preview for its original, or rejects it if there is none.
 //!
 //! Dragging photos out of Apple Photos hands over paths such as `resources/derivatives/A/ID_1_105_c.jpeg`, which have
 //! 1,024 pixels. If those became the photos, the family might delete its originals afterwards.
@@ -17,20 +18,21 @@ use crate::other_libraries::apple_id_of;
 /// The files of a folder in a Photos library, by the id of their photo.
 type ById = HashMap<String, Vec<PathBuf>>;
 
-/// Replaces each preview among `paths` by the files of its photo. Returns the previews for which there are none.
+/// Replaces each preview among `paths` with the files of its photo. Returns the previews whose originals were not
+/// found, each with the reason.
 ///
-/// Any other file of a Photos library gets the further files of its photo too. An edited version alone would leave the
-/// original behind.
+/// Any other file of a Photos library stays, and the remaining files of its photo are added. Importing only an edited
+/// version would otherwise leave the original behind.
 pub(super) fn replace(paths: &mut Vec<PathBuf>) -> Vec<(PathBuf, MessageText)> {
-    let mut finder = Finder::default();
+    let mut finder = OriginalFinder::default();
     let (mut originals, mut refused) = (Vec::new(), Vec::new());
     paths.retain(|path| {
-        // The search reports a path that does not exist.
-        let Ok(real) = fs::canonicalize(path) else {
+        // Keep a path that does not exist, so that the walk reports it.
+        let Ok(canonical) = fs::canonicalize(path) else {
             return true;
         };
-        let is_preview = is_preview(&real, Path::exists);
-        match finder.originals_of(&real) {
+        let is_preview = is_preview(&canonical, Path::exists);
+        match finder.originals_of(&canonical) {
             Ok(found) => originals.extend(found),
             Err(reason) if is_preview => refused.push((path.clone(), reason)),
             Err(_) => {}
@@ -42,7 +44,7 @@ pub(super) fn replace(paths: &mut Vec<PathBuf>) -> Vec<(PathBuf, MessageText)> {
             .iter()
             .filter_map(|path| fs::canonicalize(path).ok())
             .collect();
-        // Files of one folder have to follow each other, or the search lists that folder again for each.
+        // The files of one folder have to follow each other, or the walk lists that folder again for each file.
         originals.sort();
         paths.extend(
             originals
@@ -53,31 +55,34 @@ pub(super) fn replace(paths: &mut Vec<PathBuf>) -> Vec<(PathBuf, MessageText)> {
     refused
 }
 
-/// Lists each folder only once, however many photos were dragged.
+/// Finds the originals of previews. It lists each folder only once, however many photos were dragged.
 #[derive(Default)]
-struct Finder {
+struct OriginalFinder {
     listed: HashMap<PathBuf, Result<ById, io::ErrorKind>>,
 }
 
-impl Finder {
+impl OriginalFinder {
+    /// The files of the photo that `file` belongs to, in a library of Apple Photos or on a Synology. The error is the
+    /// reason to show if `file` is a preview.
     fn originals_of(&mut self, file: &Path) -> Result<Vec<PathBuf>, MessageText> {
         if let Some(library) = apple_library_around(file, Path::exists) {
             let id = apple_id_of(file).ok_or(messages::PREVIEW)?;
             return self.in_apple_library(library, id);
         }
-        let original = beside_synology_preview(file).filter(|original| original.is_file());
+        let original = synology_original(file).filter(|original| original.is_file());
         original
             .map(|original| vec![original])
             .ok_or(messages::PREVIEW)
     }
 
-    /// The original with its Live Photo's video or its RAW file, and the edited version.
+    /// The files of the photo `id`: the original, its Live Photo video or RAW file, and its edited version.
     fn in_apple_library(&mut self, library: &Path, id: &str) -> Result<Vec<PathBuf>, MessageText> {
         let mut files = match self.files_of(&library.join("originals"), id) {
             Err(io::ErrorKind::PermissionDenied) => return Err(messages::PREVIEW_ORIGINAL_DENIED),
             files => files.unwrap_or_default(),
         };
-        // The video of a Live Photo can be here although the photo is only in iCloud.
+        // The main original is named exactly like the id. The video of a Live Photo can be here although the photo
+        // itself is only in iCloud.
         if !files
             .iter()
             .any(|file| file.file_stem() == Some(OsStr::new(id)))
@@ -91,18 +96,19 @@ impl Finder {
         Ok(files)
     }
 
-    /// Photos spreads its files over folders that are named after the first character of their id.
+    /// The files of the photo `id` below `top`. Photos spreads its files over folders that are named after the first
+    /// character of their id.
     fn files_of(&mut self, top: &Path, id: &str) -> Result<Vec<PathBuf>, io::ErrorKind> {
         let listed = self
             .listed
             .entry(top.join(&id[..1]))
-            .or_insert_with_key(|folder| list(folder));
+            .or_insert_with_key(|folder| list_by_id(folder));
         let by_id = listed.as_ref().map_err(|kind| *kind)?;
         Ok(by_id.get(id).cloned().unwrap_or_default())
     }
 }
 
-fn list(folder: &Path) -> Result<ById, io::ErrorKind> {
+fn list_by_id(folder: &Path) -> Result<ById, io::ErrorKind> {
     let mut by_id = ById::new();
     for entry in fs::read_dir(folder)
         .map_err(|error| error.kind())?
@@ -116,11 +122,11 @@ fn list(folder: &Path) -> Result<ById, io::ErrorKind> {
     Ok(by_id)
 }
 
-/// Synology keeps the previews of `Trip/a.jpg` in `Trip/@eaDir/a.jpg/`.
-fn beside_synology_preview(preview: &Path) -> Option<PathBuf> {
-    let of_photo = preview.parent()?;
-    let previews = of_photo
+/// The path of the photo that a Synology preview shows. The previews of `Trip/a.jpg` are in `Trip/@eaDir/a.jpg/`.
+fn synology_original(preview: &Path) -> Option<PathBuf> {
+    let photo_folder = preview.parent()?;
+    let previews = photo_folder
         .parent()
         .filter(|folder| folder.ends_with("@eaDir"))?;
-    Some(previews.with_file_name(of_photo.file_name()?))
+    Some(previews.with_file_name(photo_folder.file_name()?))
 }

@@ -1,4 +1,4 @@
-//! What the pipeline tells its receiver.
+//! The values that the pipeline sends to its caller: an [`Outcome`] for each file, and a [`Summary`] at the end.
 //!
 //! The pipeline counts only the files that it finds and the bytes that it reads. The receiver counts what becomes of
 //! the files, so a file that is lost on the way shows as a difference.
@@ -11,27 +11,28 @@ use kinfolio_messages::Message;
 use kinfolio_metadata::{FileHash, FileValues, Metadata, TakenSource};
 use kinfolio_stores::original_store::{FileInPlace, FileState};
 
-/// The result for a file, or the progress. Each file has exactly one of the first three results, unless the import is
-/// cancelled or fails.
+/// The result for a file, or a report of progress. Each file gets exactly one `Read`, `Rejected` or `LeftOut`, unless
+/// the import is cancelled or fails.
 #[derive(Debug, Clone)]
 pub enum Outcome {
-    /// Read, and ready to be recorded.
+    /// The file was read, and is ready to be recorded.
     Read(Candidate),
-    /// Not imported.
+    /// The file could not be imported, which makes the import incomplete.
     Rejected {
         /// The path of the file or folder, with unprintable characters escaped.
         path: String,
         /// The reason.
         reason: Message,
     },
-    /// Not imported on purpose.
+    /// The file was skipped on purpose, such as `Thumbs.db`.
     LeftOut {
         /// The path, with unprintable characters escaped.
         path: String,
         /// The reason.
         reason: Message,
     },
-    /// A JSON file with a result of its own also describes this photo of an earlier import.
+    /// Details for a photo of an earlier import, from a Takeout's JSON. This does not count as a file, because the JSON
+    /// also gets a result of its own.
     Described(Box<KnownFile>),
     /// Progress of the import, at most every tenth of a second.
     Progress(Progress),
@@ -40,9 +41,9 @@ pub enum Outcome {
 /// A file for the library to decide about.
 #[derive(Debug, Clone)]
 pub enum Candidate {
-    /// Its bytes were unknown, so it was read completely.
+    /// The file's bytes were unknown, so it was read completely.
     New(Box<Prepared>),
-    /// Its bytes were known, so only its details were read.
+    /// The file's bytes were known, so only its details were read.
     Known(Box<KnownFile>),
 }
 
@@ -66,11 +67,12 @@ pub struct Prepared {
     /// Details from people, in the file and its sidecars. `metadata` already takes their position and date into
     /// account.
     pub described: Described,
-    /// What the receipt says about a track, or if the file stands for photos that have not arrived with it.
+    /// A note about the file for the receipt, such as the time that a GPX track covers, or why the photo was hidden.
     pub advice: Option<Message>,
     /// The file, if it was not stored.
     pub in_place: Option<FileInPlace>,
-    /// `None` for an upload, and for a file in an archive.
+    /// The file in its folder, where other programs can change it later. `None` for an upload, and for a file in an
+    /// archive.
     pub source: Option<SourceFile>,
 }
 
@@ -85,9 +87,9 @@ pub struct SourceFile {
     pub modified: Option<SystemTime>,
     /// Its XMP sidecars. It can have two: `IMG_1.JPG.xmp` and `IMG_1.xmp`.
     pub sidecars: Vec<SourceSidecar>,
-    /// What it says together with them. `None` without one that can be read.
+    /// The values of the file combined with all its sidecars. `None` if it has no sidecar that can be read.
     pub values: Option<FileValues>,
-    /// What it says without them, if it has two.
+    /// The values of the file without any sidecar. Only set if it has two sidecars.
     pub own_values: Option<FileValues>,
 }
 
@@ -96,25 +98,27 @@ pub struct SourceFile {
 pub struct SourceSidecar {
     /// Its path.
     pub path: PathBuf,
-    /// Its state before it was read.
+    /// The sidecar's state before it was read, so that a later change is noticed.
     pub state: FileState,
-    /// What the file says together with this one alone. `None` if it cannot be read.
+    /// The values of the file combined with only this sidecar. `None` if the sidecar cannot be read.
     pub values: Option<FileValues>,
 }
 
 impl Prepared {
-    /// The same file, after another import has recorded its bytes first.
+    /// Turns this new file into a duplicate, because another import has recorded the same bytes first.
     pub fn into_known(self) -> KnownFile {
         let Metadata {
             taken, position, ..
         } = self.metadata;
-        let is_told = matches!(taken.source, TakenSource::Xmp | TakenSource::Takeout);
+        // As `KnownFile::described` says, a duplicate contributes only a date that was written down for the photo.
+        let is_from_xmp_or_takeout =
+            matches!(taken.source, TakenSource::Xmp | TakenSource::Takeout);
         KnownFile {
             id: self.id,
             path: self.path.display().to_string(),
             folder: self.folder,
             described: Described {
-                taken: is_told.then_some(taken),
+                taken: is_from_xmp_or_takeout.then_some(taken),
                 position: self.described.position.filter(|at| Some(*at) == position),
                 ..self.described
             },

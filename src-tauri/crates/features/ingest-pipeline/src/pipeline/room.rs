@@ -1,4 +1,5 @@
-//! Estimates how much room an import needs, without reading any photo, and finds the backups among its files.
+//! Estimates how much disk space an import needs, from the sizes of its files alone. It also finds Kinfolio's own
+//! backups among them. `ingest/import.rs` offers both before an import starts, so that people can be warned.
 
 use std::collections::BTreeSet;
 use std::fs::Metadata;
@@ -11,7 +12,7 @@ use walkdir::WalkDir;
 use super::archives::{ALL_ENDINGS, has_any_ending};
 use crate::backups::{self, Backup};
 
-/// The previews and records of a photo, on the high side.
+/// A generous estimate for the previews and records of one photo. A smaller file counts only its own size again.
 const OVERHEAD_BYTES: u64 = 250_000;
 
 /// What an import would add to the library if all its files are new.
@@ -23,18 +24,18 @@ pub struct Needed {
     pub bytes: u64,
     /// Bytes if they are left in place.
     pub bytes_in_place: u64,
-    /// False if the time ended before all files were counted.
+    /// False if the deadline passed before all files were counted.
     pub is_complete: bool,
-    /// The backups of Kinfolio that the paths contain or are parts of. The files of encrypted ones are not counted.
+    /// The backups of Kinfolio that the paths contain or belong to. The files of encrypted backups are not counted.
     pub backups: BTreeSet<Backup>,
 }
 
 /// Counts the files in `paths`, except those in the folder `library`, until the `deadline`.
 pub fn needed(paths: &[PathBuf], library: &Path, deadline: Instant) -> Needed {
     let mut needed = Needed::default();
-    // The likely places come first, because the time may end before the count reaches them.
+    // Look at the likely locations of a backup first, because the deadline may pass before the walk reaches them.
     for path in paths.iter().take_while(|_| Instant::now() <= deadline) {
-        needed.backups.extend(Backup::around(path));
+        needed.backups.extend(Backup::containing(path));
         needed.backups.extend(Backup::in_folder(path));
     }
     for path in paths {
@@ -46,7 +47,7 @@ pub fn needed(paths: &[PathBuf], library: &Path, deadline: Instant) -> Needed {
             }
             let Ok(entry) = entry else { continue };
             let is_folder = entry.file_type().is_dir();
-            if backups::is_encrypted_part(entry.path()) {
+            if backups::belongs_to_encrypted_backup(entry.path()) {
                 needed.note_encrypted(entry.path(), path);
                 if is_folder {
                     entries.skip_current_dir();
@@ -71,6 +72,7 @@ impl Needed {
             return;
         };
         let copied = size.saturating_add(size.min(OVERHEAD_BYTES));
+        // The files inside an archive are copied even if the import leaves other files in place.
         let in_place = if has_any_ending(path, &ALL_ENDINGS) {
             copied
         } else {
@@ -81,9 +83,11 @@ impl Needed {
         self.bytes_in_place = self.bytes_in_place.saturating_add(in_place);
     }
 
-    /// Notes a part of an encrypted backup that was found in the `given` path.
-    fn note_encrypted(&mut self, part: &Path, given: &Path) {
-        let is_known = |backup: &Backup| backup.is_encrypted && part.starts_with(&backup.path);
+    /// Notes a file or folder of an encrypted backup that was found below `given`. If it is in no known backup, it was
+    /// copied out of one, and the given folder is reported as the backup.
+    fn note_encrypted(&mut self, encrypted_path: &Path, given: &Path) {
+        let is_known =
+            |backup: &Backup| backup.is_encrypted && encrypted_path.starts_with(&backup.path);
         if !self.backups.iter().any(is_known) {
             let folder = given.parent().filter(|_| given.is_file());
             self.backups.insert(Backup {

@@ -1,5 +1,8 @@
-//! Accounts for every file of a source: in folders, in archives, and in the databases of other programs. Imports and
-//! checks both start from this.
+//! Decides what becomes of every file of a source: in folders, in archives, and in the databases of other programs.
+//! Imports (`work.rs`) and checks (`inventory.rs`) both start from [`Scan::run`].
+//!
+//! Every file gets a result, so that no photo is skipped silently before somebody formats the card. For the same
+//! reason, a folder whose files change during the scan is rejected: a photo that arrives there meanwhile may be missed.
 //!
 //! A folder that cannot be read, a folder of snapshots or of encrypted files, and a link that is not followed each
 //! count as one file. Sidecars and the databases of other programs are read without asking, even if that downloads them
@@ -25,24 +28,26 @@ use crate::arriving::{has_temporary_ending, why_placeholder};
 use crate::messages;
 use crate::other_libraries::{self, Libraries};
 
+/// The settings and callbacks of one scan.
 pub(super) struct Scan<'a> {
-    /// The library's own folders.
-    pub(super) own: [&'a Path; 2],
+    /// The library's folders of originals and of previews, in this order. They are never imported.
+    pub(super) store_dirs: [&'a Path; 2],
+    /// The folder for copies of databases and for unpacked files.
     pub(super) scratch: &'a Path,
     pub(super) stop: &'a Cancel,
     /// Whether files that are only in OneDrive or iCloud may be read.
-    pub(super) downloads: bool,
-    /// Whether a file is an archive whose files count in its place.
-    pub(super) opens: &'a dyn Fn(&Path) -> bool,
-    /// Gets each result. A file of an archive exists as long as the second part.
-    pub(super) pass_on: &'a dyn Fn(Found, Option<Unpacked>),
+    pub(super) downloads_online_files: bool,
+    /// Whether a file is an archive whose files are scanned instead of the archive itself.
+    pub(super) should_unpack: &'a dyn Fn(&Path) -> bool,
+    /// Receives each result. For a file from an archive, the content exists until the [`Unpacked`] is dropped.
+    pub(super) emit: &'a dyn Fn(Found, Option<Unpacked>),
 }
 
 impl Scan<'_> {
-    /// Fails only if the scratch folder cannot be written.
+    /// Scans `paths`, and calls `emit` with each result. Fails only if the scratch folder cannot be written.
     pub(super) fn run(&self, mut paths: Vec<PathBuf>) -> io::Result<()> {
         let excluded = self
-            .own
+            .store_dirs
             .iter()
             .filter_map(|dir| fs::canonicalize(dir).ok())
             .collect();
@@ -54,14 +59,16 @@ impl Scan<'_> {
                 name.unwrap_or_else(|| escaped_path(&preview)),
                 reason.into(),
             );
-            (self.pass_on)(Found::Rejected { path, reason }, None);
+            (self.emit)(Found::Rejected { path, reason }, None);
         }
-        let mut opened = Vec::new();
+        // Archives are unpacked together after the walk, because one can describe the photos of another.
+        let mut archives_to_unpack = Vec::new();
         let mut folders = Vec::new();
         for mut found in Walk::new(&paths, excluded).found() {
             if self.stop.is_cancelled() {
                 return Ok(());
             }
+            // A link can lead into a library of Apple Photos, whose database is then needed, or to a mere preview.
             if let Found::File { path, .. } | Found::Folder(path) = &found
                 && path.is_symlink()
                 && let Ok(target) = fs::canonicalize(path)
@@ -73,16 +80,19 @@ impl Scan<'_> {
             }
             match &mut found {
                 Found::Folder(path) => {
-                    folders.push((path.clone(), names_in(path)));
+                    folders.push((path.clone(), hash_of_names(path)));
                     libraries.read_in(path, self.scratch);
                     continue;
                 }
-                Found::File { path, .. } if !self.downloads && is_online_only(path) => {
+                Found::File { path, .. }
+                    if !self.downloads_online_files && is_online_only(path) =>
+                {
+                    // Taking the entry keeps the file from being reported again as unvisited.
                     libraries.take_entry(path);
                     found = rejected(path, messages::ONLINE_ONLY);
                 }
-                Found::File { path, .. } if (self.opens)(path) => {
-                    opened.push(path.clone());
+                Found::File { path, .. } if (self.should_unpack)(path) => {
+                    archives_to_unpack.push(path.clone());
                     continue;
                 }
                 Found::File { path, .. } if let Some(reason) = why_placeholder(path) => {
@@ -95,54 +105,69 @@ impl Scan<'_> {
                 Found::File { path, .. } if other_libraries::is_of_digikam(path) => {
                     found = left_out(path, messages::DESCRIBES);
                 }
-                // It has more than comes along, such as Lightroom's develop settings.
-                Found::File { path, beside, .. } if other_libraries::is_database(path) => {
-                    beside.get_or_insert_default().entry = Some(Box::new(LibraryEntry::of_notes()));
+                // The database is stored as a file, because it has more than is imported, such as Lightroom's develop
+                // settings.
+                Found::File {
+                    path,
+                    describing_files,
+                    ..
+                } if other_libraries::is_database(path) => {
+                    describing_files.get_or_insert_default().entry =
+                        Some(Box::new(LibraryEntry::of_notes()));
                 }
-                Found::File { path, beside, .. } => match libraries.take_entry(path) {
+                Found::File {
+                    path,
+                    describing_files,
+                    ..
+                } => match libraries.take_entry(path) {
                     Some(entry) if entry.is_deleted => {
                         found = left_out(path, messages::DELETED_THERE);
                     }
-                    Some(entry) => doubt::set_entry(beside.get_or_insert_default(), entry),
+                    Some(entry) => {
+                        doubt::set_entry(describing_files.get_or_insert_default(), entry)
+                    }
                     None if libraries.is_in_doubt(path) => {
-                        doubt::hide(beside.get_or_insert_default());
+                        doubt::hide(describing_files.get_or_insert_default());
                     }
                     None => {}
                 },
                 Found::LeftOut { .. } | Found::Elsewhere { .. } | Found::Rejected { .. } => {}
             }
-            (self.pass_on)(found, None);
+            (self.emit)(found, None);
         }
-        libraries.note_unmet(&paths);
-        for (path, reason) in libraries.faults {
-            (self.pass_on)(Found::Rejected { path, reason }, None);
+        libraries.report_unvisited(&paths);
+        for (path, reason) in libraries.rejections {
+            (self.emit)(Found::Rejected { path, reason }, None);
         }
         for (path, reason) in libraries.elsewhere {
-            (self.pass_on)(Found::Elsewhere { path, reason }, None);
+            (self.emit)(Found::Elsewhere { path, reason }, None);
         }
-        if !opened.is_empty() {
+        if !archives_to_unpack.is_empty() {
             fs::create_dir_all(self.scratch)?;
-            archives::import(
-                &opened,
+            archives::unpack(
+                &archives_to_unpack,
                 tempfile::tempdir_in(self.scratch)?.path(),
                 self.stop,
-                self.pass_on,
+                self.emit,
             );
         }
-        let library = self.own[0]
+        // Reject the folders whose files have changed since the walk entered them. The library's own folders are
+        // exempt, because the import itself writes there.
+        let library = self.store_dirs[0]
             .parent()
             .and_then(|root| fs::canonicalize(root).ok());
-        for (path, before) in folders
+        for (path, hash_before) in folders
             .into_iter()
             .take_while(|_| !self.stop.is_cancelled())
         {
-            let is_own = || {
+            let is_in_library = || {
                 library.as_ref().is_some_and(|root| {
                     fs::canonicalize(&path).is_ok_and(|real| real.starts_with(root))
                 })
             };
-            if names_in(&path).is_some_and(|now| Some(now) != before) && !is_own() {
-                (self.pass_on)(rejected(&path, messages::FOLDER_CHANGED), None);
+            if hash_of_names(&path).is_some_and(|now| Some(now) != hash_before) && !is_in_library()
+            {
+                (self.emit)(rejected(&path, messages::FOLDER_CHANGED), None);
             }
         }
         Ok(())
@@ -154,15 +179,16 @@ fn is_unfinished_archive(path: &Path) -> bool {
     has_temporary_ending(path) && archives::stem(&path.with_extension("")).is_some()
 }
 
-/// A hash of the names in a folder, without those that systems add when somebody looks at it. `None` without any.
-fn names_in(folder: &Path) -> Option<u64> {
+/// A hash of the names in a folder that does not depend on their order. It ignores files such as `Thumbs.db`, which a
+/// system adds when somebody opens the folder. Returns `None` if the folder has no other names or cannot be read.
+fn hash_of_names(folder: &Path) -> Option<u64> {
     let paths = fs::read_dir(folder)
         .ok()?
         .flatten()
         .map(|entry| entry.path());
-    let wanted = paths
+    let relevant = paths
         .filter(|path| !kinfolio_formats::ignored_paths::is_passed_over(path, false, |_| false));
-    wanted
+    relevant
         .map(|path| BuildHasherDefault::<DefaultHasher>::new().hash_one(path))
         .reduce(u64::wrapping_add)
 }
@@ -178,17 +204,17 @@ mod tests {
             fs::write(source.path().join("a.jpg"), "a").unwrap();
             let blobs = library.path().join("blobs");
             let was_rejected = std::cell::Cell::new(false);
-            let pass_on = |found, _| {
+            let emit = |found, _| {
                 fs::write(source.path().join(name), "b").unwrap();
                 was_rejected.set(found == rejected(source.path(), messages::FOLDER_CHANGED));
             };
             let scan = Scan {
-                downloads: false,
-                own: [&blobs, &blobs],
+                downloads_online_files: false,
+                store_dirs: [&blobs, &blobs],
                 scratch: library.path(),
                 stop: &Cancel::new(),
-                opens: &|_| false,
-                pass_on: &pass_on,
+                should_unpack: &|_| false,
+                emit: &emit,
             };
             scan.run(vec![source.path().to_owned()]).unwrap();
             assert_eq!(was_rejected.get(), is_rejected, "{name}");

@@ -1,4 +1,5 @@
-//! What the receipt says about a GPX file.
+//! Writes the receipt's note about an imported GPX file. Tidy up later proposes places from its tracks, so the note
+//! says which time they cover, or why they are of no use.
 
 use std::path::Path;
 
@@ -8,7 +9,7 @@ use kinfolio_messages::Message;
 
 use crate::messages;
 
-/// The time that its tracks cover, or why they give no places.
+/// The note for the GPX file at `path`. Returns `None` if the file cannot be read.
 pub(super) fn advice(path: &Path, name: &str) -> Option<Message> {
     if path.metadata().ok()?.len() > TRACK_BYTES_MAX {
         return Some(messages::TRACK_TOO_LARGE.with("max", TRACK_BYTES_MAX >> 20));

@@ -1,5 +1,8 @@
-//! Tells a browser which files of a dropped folder to upload, and with which sidecars. The rules are those for folders
-//! on this computer, as far as names decide. The browser checks what a JSON file contains.
+//! Tells a browser which files of a dropped folder to upload, and with which sidecars. The browser sends only the
+//! paths, and `ingest/upload.rs` answers with [`plan`].
+//!
+//! The rules are those of an import from a disk, as far as names can decide, so the UI needs no copy of them. The
+//! browser itself checks what a JSON file contains.
 
 use std::collections::{HashMap, HashSet};
 use std::path::{Path, PathBuf};
@@ -8,7 +11,7 @@ use crate::backups::has_encrypted_name;
 use crate::sidecar_finder::by_name::Folders;
 use kinfolio_formats::ignored_paths::is_passed_over;
 
-/// Folders above this many levels from a file are not looked at, which bounds the time for each path.
+/// Only this many levels of a path are looked at, counted from the file. This bounds the time for each path.
 const LEVELS_MAX: usize = 32;
 
 /// A file to upload. The numbers are positions in the list of paths.
@@ -24,7 +27,7 @@ pub struct PlannedUpload {
     pub album: Option<usize>,
 }
 
-/// The uploads for these paths, in their order. Sidecars have no upload of their own.
+/// The uploads for these paths, in their order. Sidecars are sent with their photo, and have no upload of their own.
 #[must_use]
 pub fn plan(paths: &[String]) -> Vec<PlannedUpload> {
     let paths: Vec<&Path> = paths.iter().map(Path::new).collect();
@@ -36,18 +39,19 @@ pub fn plan(paths: &[String]) -> Vec<PlannedUpload> {
     let positions: HashMap<&Path, usize> = wanted.iter().map(|&(at, path)| (path, at)).collect();
     let position = |path: Option<PathBuf>| positions.get(path?.as_path()).copied();
     wanted.retain(|(_, path)| !folders.is_left_out(path));
-    let upload = |(file, path)| PlannedUpload {
+    let to_upload = |(file, path)| PlannedUpload {
         file,
         xmp: position(folders.xmp(path)),
         json: position(folders.json(path)),
         album: position(folders.album(path)),
     };
-    let mut uploads: Vec<_> = wanted.into_iter().map(upload).collect();
+    let mut uploads: Vec<_> = wanted.into_iter().map(to_upload).collect();
+    // A sidecar that no photo uses stays in the list, and is uploaded as a file.
     let sidecars = uploads
         .iter()
-        .flat_map(|one| [one.xmp, one.json, one.album]);
+        .flat_map(|upload| [upload.xmp, upload.json, upload.album]);
     let sidecars: HashSet<usize> = sidecars.flatten().collect();
-    uploads.retain(|one| !sidecars.contains(&one.file));
+    uploads.retain(|upload| !sidecars.contains(&upload.file));
     uploads
 }
 
@@ -66,6 +70,7 @@ pub(super) fn levels(path: &Path) -> impl Iterator<Item = &Path> {
     path.ancestors().take(LEVELS_MAX)
 }
 
+/// Whether an import would take this file: neither the file nor a folder above it is one that imports skip.
 fn is_wanted(path: &Path, existing: &HashSet<&Path>) -> bool {
     let exists = |other: &Path| existing.contains(other);
     // The dropped folder itself is imported whatever its name is.

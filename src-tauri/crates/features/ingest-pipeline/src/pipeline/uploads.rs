@@ -1,4 +1,5 @@
-//! Reads one file that was uploaded, with the sidecars that came with it.
+//! The pipeline's entry point for a single uploaded file, from a browser or a phone. The caller has already stored the
+//! original. This module reads its metadata with the sidecars that came with it, and makes its previews.
 
 use std::path::Path;
 use std::time::SystemTime;
@@ -12,56 +13,59 @@ use kinfolio_pixels::source::Source;
 use kinfolio_stores::metadata;
 use kinfolio_stores::original_store::Stored;
 
-use super::{Candidate, ImportError, KnownFile, Pipeline, Prepared, advice, is_locked};
-use crate::exports::has_name_of_details;
+use super::{Candidate, ImportError, KnownFile, Pipeline, Prepared, advice, is_from_locked_folder};
+use crate::exports::has_details_list_name;
 use crate::messages;
 
 impl Pipeline {
-    /// Reads as much of a stored upload as is needed. The arguments are those of [`Pipeline::prepare_stored`].
+    /// Reads a stored upload: completely if it is new, and only its sidecars if the ledger has it already. The
+    /// arguments are those of [`Pipeline::prepare_stored`].
     pub fn read_upload(
         &self,
         stored: Stored,
         name: &str,
         modified: Option<SystemTime>,
-        beside: &[Bytes],
+        sidecar_files: &[Bytes],
     ) -> Result<Candidate, ImportError> {
         if !self.is_recorded(&stored.id) {
-            let prepared = self.prepare_stored(stored, name, modified, beside)?;
+            let prepared = self.prepare_stored(stored, name, modified, sidecar_files)?;
             return Ok(Candidate::New(Box::new(prepared)));
         }
         Ok(Candidate::Known(Box::new(KnownFile {
             id: stored.id,
             path: String::new(),
             folder: names::uploaded_folder(name),
-            described: self.details_of_known(stored, name, modified, beside)?,
+            described: self.details_of_known(stored, name, modified, sidecar_files)?,
             repaired: stored.repaired,
             in_place: None,
             source: None,
         })))
     }
 
-    /// Reads the metadata of a stored original (an upload) and makes its previews. `name` can start with folders;
-    /// `beside` contains the uploaded sidecars. Blocks as long as decoding takes.
+    /// Reads the metadata of an uploaded original and makes its previews. `name` can start with folders, and
+    /// `sidecar_files` has the contents of the uploaded sidecars. Blocks as long as decoding takes.
     pub fn prepare_stored(
         &self,
         stored: Stored,
         name: &str,
         modified: Option<SystemTime>,
-        beside: &[Bytes],
+        sidecar_files: &[Bytes],
     ) -> Result<Prepared, ImportError> {
         let folder = names::uploaded_folder(name);
         let name = names::uploaded(name);
         let path = self.originals.path(&stored.id);
         let source = Source::new(&path, stored.size, None);
-        let sidecars = SidecarDetails::sent(&name, beside).with(self.entry.as_ref());
+        let sidecars = SidecarDetails::sent(&name, sidecar_files).with(self.entry.as_ref());
         let (metadata, mut described) =
             self.inspect(source, &stored.id, &name, modified, sidecars, false)?;
-        described.hidden |= is_locked(&path, &name, &folder);
-        let is_alone =
-            has_name_of_details(Path::new(&name)) && metadata.grouping.variant != Variant::Notes;
-        let alone = is_alone.then(|| messages::LIST_ALONE.into());
+        described.hidden |= is_from_locked_folder(&path, &name, &folder);
+        // A details list of iCloud that went through `dropped.rs` is marked as notes. Without that mark nobody has read
+        // it, so the photos that it hides may be shown, and the receipt warns about that.
+        let is_unread_list =
+            has_details_list_name(Path::new(&name)) && metadata.grouping.variant != Variant::Notes;
+        let list_warning = is_unread_list.then(|| messages::LIST_ALONE.into());
         Ok(Prepared {
-            advice: alone.or_else(|| advice(&path, &name, &folder, &metadata)),
+            advice: list_warning.or_else(|| advice(&path, &name, &folder, &metadata)),
             path,
             name,
             folder,
@@ -75,25 +79,25 @@ impl Pipeline {
         })
     }
 
-    /// The details from an upload whose file is already known, as in [`KnownFile`]. Deletes previews that
-    /// were made from a damaged original.
+    /// The details that the sidecars of a duplicate upload add, as in [`KnownFile`]. If the upload has repaired a
+    /// damaged original, its previews are deleted.
     fn details_of_known(
         &self,
         stored: Stored,
         name: &str,
         modified: Option<SystemTime>,
-        beside: &[Bytes],
+        sidecar_files: &[Bytes],
     ) -> Result<Described, ImportError> {
         if stored.repaired {
-            // They may show the damage.
+            // The previews may show the damage.
             self.previews.remove(&stored.id)?;
         }
-        if beside.is_empty() && self.entry.is_none() {
+        if sidecar_files.is_empty() && self.entry.is_none() {
             return Ok(Described::default());
         }
         let name = names::uploaded(name);
         let source = Source::new(&self.originals.path(&stored.id), stored.size, None);
-        let sidecars = SidecarDetails::sent(&name, beside).with(self.entry.as_ref());
+        let sidecars = SidecarDetails::sent(&name, sidecar_files).with(self.entry.as_ref());
         Ok(metadata::duplicate_details(
             source,
             &self.dates(&name, modified),

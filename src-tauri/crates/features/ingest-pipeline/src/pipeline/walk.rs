@@ -1,5 +1,9 @@
-//! Finds the files to import lazily, together with the files that describe them. It does not open files to import; it
-//! only reads the text files of exports.
+//! Walks the files and folders of an import lazily, and pairs each file with the files that describe it. `scan.rs` runs
+//! it on the given paths, and `archives.rs` on the skeletons of archives. It reads sidecars and the text files of
+//! exports as far as it needs them, but no photos.
+//!
+//! Every file gets exactly one [`Found`], including the files that are skipped, so that the receipt accounts for all of
+//! them. That is why the walk also enters a folder such as `$RECYCLE.BIN`, and reports each file in it.
 
 use std::cell::OnceCell;
 use std::collections::{HashMap, HashSet};
@@ -19,7 +23,7 @@ use super::doubt;
 use crate::exports::{Exports, OnDisk};
 use crate::{backups, messages};
 
-/// A result of the search. Each file has exactly one.
+/// A result of the walk. Each file has exactly one.
 #[derive(Debug, PartialEq)]
 pub(super) enum Found {
     /// A regular file.
@@ -28,28 +32,31 @@ pub(super) enum Found {
         /// The displayed folder, relative to the imported path.
         folder: String,
         /// The files that describe it; `None` if there are none, as in most folders.
-        beside: Option<Box<DescribingFiles>>,
+        describing_files: Option<Box<DescribingFiles>>,
     },
     /// A path that is not imported on purpose.
     LeftOut { path: PathBuf, reason: Message },
-    /// The same for something that is only referred to here, by a link or a database.
+    /// Something that is skipped on purpose, and that the source only refers to, by a link or in a database.
     Elsewhere { path: String, reason: Message },
-    /// A folder whose files follow. It does not count.
+    /// A folder whose files follow. It does not count as a file.
     Folder(PathBuf),
     /// A path that cannot be imported, with the reason.
     Rejected { path: String, reason: Message },
 }
 
-/// The paths of one import, as given.
+/// One walk over the paths of an import.
 pub(super) struct Walk<'a> {
+    /// The files and folders that the user has named.
     given: &'a [PathBuf],
     /// Folders to skip, as canonical paths.
     excluded: Vec<PathBuf>,
     /// The names of directly given files, by folder.
     names: HashMap<&'a Path, Vec<&'a OsStr>>,
-    /// The parts of Google Takeouts, compared when the first of them is found.
-    parts: OnceCell<TakeoutParts>,
-    /// The same for the exports of other services.
+    /// The pairing across the archives of a Takeout. It needs all folders, so it is computed only when the walk reaches
+    /// a Takeout.
+    takeout_parts: OnceCell<TakeoutParts>,
+    /// The text files of other services' exports. They are read when the walk reaches the first file that may need
+    /// them.
     exports: OnceCell<Exports>,
     on_disk: OnDisk,
 }
@@ -66,16 +73,16 @@ impl<'a> Walk<'a> {
             given,
             excluded,
             names,
-            parts: OnceCell::new(),
+            takeout_parts: OnceCell::new(),
             exports: OnceCell::new(),
             on_disk: OnDisk::default(),
         }
     }
 
-    /// All results, path by path.
+    /// All results, in the order of the given paths.
     pub(super) fn found(&self) -> impl Iterator<Item = Found> {
         // Files are usually given folder by folder, so the last folder is cached.
-        let mut last: Option<Together> = None;
+        let mut cached: Option<GivenFolder> = None;
         self.given
             .iter()
             .flat_map(move |path| -> Box<dyn Iterator<Item = Found>> {
@@ -83,27 +90,32 @@ impl<'a> Walk<'a> {
                     Ok(metadata) => metadata.file_type(),
                     Err(error) => return Box::new(std::iter::once(rejected(path, reason(&error)))),
                 };
-                if backups::is_encrypted_part(path) {
+                if backups::belongs_to_encrypted_backup(path) {
                     return Box::new(std::iter::once(left_out(path, messages::OF_BACKUP)));
                 }
                 if kind.is_dir() {
-                    return Box::new(self.below(path));
+                    return Box::new(self.walk_folder(path));
                 }
                 let folder = path.parent().unwrap_or(Path::new(""));
-                let together = match last.take() {
-                    Some(together) if together.folder == folder => together,
-                    _ => self.together(folder),
+                let given_folder = match cached.take() {
+                    Some(given_folder) if given_folder.folder == folder => given_folder,
+                    _ => self.given_folder(folder),
                 };
-                let found = together.found(path, &kind);
-                last = Some(together);
+                let found = given_folder.result_for(path, &kind);
+                cached = Some(given_folder);
                 Box::new(std::iter::once(found))
             })
             .map(|found| self.with_exports(found))
     }
 
-    /// The result for a file after what the exports of services say.
+    /// Adds the details from a service's export to a file's result, or leaves the file out if it was deleted there.
     fn with_exports(&self, mut found: Found) -> Found {
-        let Found::File { path, beside, .. } = &mut found else {
+        let Found::File {
+            path,
+            describing_files,
+            ..
+        } = &mut found
+        else {
             return found;
         };
         if !Exports::may_concern(&self.on_disk, path) {
@@ -117,8 +129,9 @@ impl<'a> Walk<'a> {
             let files = files
                 .filter(|entry| entry.file_type().is_file())
                 .map(DirEntry::into_path);
-            // A watched folder gives only its photos, and the list beside them says which are hidden.
-            let beside = self
+            // Text files beside directly given files count too. A watched folder gives only its photos, but the list
+            // beside them says which are hidden.
+            let neighbours = self
                 .names
                 .keys()
                 .flat_map(fs::read_dir)
@@ -126,22 +139,23 @@ impl<'a> Walk<'a> {
                 .flatten()
                 .map(|entry| entry.path())
                 .filter(|path| path.is_file());
-            Exports::read(&self.on_disk, files.chain(beside))
+            Exports::read(&self.on_disk, files.chain(neighbours))
         });
         match exports.about(&self.on_disk, path) {
-            Some(told) if told.entry.is_deleted => return left_out(path, messages::DELETED_THERE),
-            Some(told) => {
-                let beside = beside.get_or_insert_default();
-                doubt::set_entry(beside, told.entry);
-                // That a sidecar has hidden it matters more.
-                beside.advice = beside.advice.take().or(told.advice);
+            Some(info) if info.entry.is_deleted => return left_out(path, messages::DELETED_THERE),
+            Some(info) => {
+                let describing_files = describing_files.get_or_insert_default();
+                doubt::set_entry(describing_files, info.entry);
+                // An earlier note, such as that the photo was hidden because of a sidecar, matters more.
+                describing_files.advice = describing_files.advice.take().or(info.advice);
             }
             None => {}
         }
         found
     }
 
-    fn together(&self, folder: &Path) -> Together {
+    /// Lists the `folder` of directly given files, and finds the sidecars that those files use.
+    fn given_folder(&self, folder: &Path) -> GivenFolder {
         let dir = if folder.as_os_str().is_empty() {
             Path::new(".")
         } else {
@@ -153,26 +167,29 @@ impl<'a> Walk<'a> {
             .get(folder)
             .map(Vec::as_slice)
             .unwrap_or_default();
-        Together {
+        GivenFolder {
             assigned: listing.assigned_to(names),
             folder: folder.to_owned(),
             listing,
         }
     }
 
+    /// The sidecars in a folder, including the JSON files in other archives of the same Takeout.
     fn listing(&self, dir: &Path) -> Listing {
         let listing = Listing::of(dir);
         if !is_in_takeout(dir) {
             return listing;
         }
-        let parts = self.parts.get_or_init(|| TakeoutParts::of(self.folders()));
-        listing.with_parts(parts)
+        let takeout_parts = self
+            .takeout_parts
+            .get_or_init(|| TakeoutParts::of(self.folders()));
+        listing.with_takeout_parts(takeout_parts)
     }
 
     /// All folders of this import.
     fn folders(&self) -> impl Iterator<Item = PathBuf> {
         let dirs = self.given.iter().filter(|path| path.is_dir());
-        let below = dirs.flat_map(|path| {
+        let subfolders = dirs.flat_map(|path| {
             self.entries(path).filter_map(|entry| {
                 Some(
                     entry
@@ -182,21 +199,24 @@ impl<'a> Walk<'a> {
                 )
             })
         });
-        let of_files = self.names.keys().map(|folder| folder.to_path_buf());
-        of_files.chain(below)
+        let parents = self.names.keys().map(|folder| folder.to_path_buf());
+        parents.chain(subfolders)
     }
 
-    /// The entries below a folder that may be imported, and the results for all others.
+    /// Walks below `given`. Yields `Ok` for each folder and file that may be imported, and `Err` with the final result
+    /// for everything else.
     fn entries(&self, given: &Path) -> impl Iterator<Item = Result<DirEntry, Found>> {
         let mut entries = WalkDir::new(given).follow_links(true).into_iter();
-        // The depth of the entry that is passed over with all that is in it, and the reason.
+        // While the walk is inside a skipped folder such as `.Trash`: the depth of that folder, and the reason.
         let mut passed_over: Option<(usize, Message)> = None;
-        // Links to links would multiply the work.
-        let mut linked = HashSet::new();
-        // The last library of Kinfolio that was entered.
+        // The folders that were entered through a link. Each is entered once, or links to links would multiply the
+        // work.
+        let mut linked_folders = HashSet::new();
+        // The last library of Kinfolio that was entered. Only its originals in `blobs` are imported.
         let mut library: Option<PathBuf> = None;
-        // The canonical paths of the folders above. Asking the system for each would take a step for each level.
-        let mut real_folders: Vec<PathBuf> = Vec::new();
+        // The canonical paths of the folders above the current entry. Asking the system for each folder would cost a
+        // step for each level.
+        let mut canonical_folders: Vec<PathBuf> = Vec::new();
         std::iter::from_fn(move || {
             loop {
                 let next = entries.next()?;
@@ -209,6 +229,7 @@ impl<'a> Walk<'a> {
                     .as_ref()
                     .map_or_else(|_| path.is_dir(), |entry| entry.file_type().is_dir());
                 let name = path.file_name().unwrap_or_default();
+                // At this depth the walk has left the skipped folder.
                 passed_over.take_if(|(top, _)| depth <= *top);
                 let is_of_library =
                     depth > 0 && path.parent() == library.as_deref() && name != "blobs";
@@ -223,15 +244,17 @@ impl<'a> Walk<'a> {
                     };
                     passed_over = Some((depth, reason.with("name", escaped(name))));
                 }
-                let is_of_backup = backups::is_encrypted_part(path);
+                let is_of_backup = backups::belongs_to_encrypted_backup(path);
                 if is_folder && let Ok(entry) = &next {
-                    real_folders.truncate(depth);
-                    let real = match real_folders.last() {
+                    canonical_folders.truncate(depth);
+                    let canonical = match canonical_folders.last() {
                         Some(above) if !entry.path_is_symlink() => above.join(name),
                         _ => fs::canonicalize(path).unwrap_or_else(|_| path.to_owned()),
                     };
-                    real_folders.push(real.clone());
-                    let closed = if self.excluded.iter().any(|own| real.starts_with(own)) {
+                    canonical_folders.push(canonical.clone());
+                    // These folders are not entered, and count as one result each.
+                    let not_entered = if self.excluded.iter().any(|own| canonical.starts_with(own))
+                    {
                         Some(left_out(path, messages::OWN_COPY))
                     } else if is_of_library {
                         Some(left_out(path, messages::OF_LIBRARY))
@@ -241,13 +264,13 @@ impl<'a> Walk<'a> {
                         Some(left_out(path, messages::SNAPSHOTS))
                     } else {
                         let is_repeated = entry.path_is_symlink()
-                            && !linked.insert((real, passed_over.is_some()));
+                            && !linked_folders.insert((canonical, passed_over.is_some()));
                         is_repeated.then(|| Found::Elsewhere {
                             path: escaped_path(path),
                             reason: messages::SAME_FOLDER.into(),
                         })
                     };
-                    if let Some(found) = closed {
+                    if let Some(found) = not_entered {
                         entries.skip_current_dir();
                         return Some(Err(found));
                     }
@@ -261,23 +284,24 @@ impl<'a> Walk<'a> {
                 return Some(match &passed_over {
                     _ if is_of_library => Err(left_out(path, messages::OF_LIBRARY)),
                     _ if is_of_backup => Err(left_out(path, messages::OF_BACKUP)),
-                    // It has the albums and captions of the photos beside it.
+                    // Picasa's file is not imported, but it is read: it has the albums and captions of the photos
+                    // beside it.
                     Some((top, _))
                         if depth == *top
                             && ignored_paths::is_picasa_ini(name)
                             && path.is_file() =>
                     {
-                        Err(accompanying(path))
+                        Err(sidecar_result(path))
                     }
                     Some((_, reason)) => Err(left_out(path, reason.clone())),
-                    None => next.map_err(|error| fault(&error, given)),
+                    None => next.map_err(|error| walk_error_result(&error, given)),
                 });
             }
         })
     }
 
-    /// Searches one folder.
-    fn below(&self, given: &Path) -> impl Iterator<Item = Found> {
+    /// The results for the folder `given` and everything below it.
+    fn walk_folder(&self, given: &Path) -> impl Iterator<Item = Found> {
         let absolute = fs::canonicalize(given).unwrap_or_else(|_| given.to_owned());
         let top = absolute.file_name().map(escaped).unwrap_or_default();
         let root = given.to_owned();
@@ -294,10 +318,10 @@ impl<'a> Walk<'a> {
                 let Some((listing, above)) = listings.split_last() else {
                     return rejected(entry.path(), messages::CHANGED);
                 };
-                // The files that describe photos can be in a folder beside these.
+                // Ente keeps JSON files in a subfolder, so the listing of the parent folder can claim this file too.
                 let is_assigned = |listing: &Listing| listing.is_assigned(entry.path());
                 if is_assigned(listing) || above.last().is_some_and(is_assigned) {
-                    return accompanying(entry.path());
+                    return sidecar_result(entry.path());
                 }
                 if listing.is_trashed(entry.file_name()) {
                     return left_out(entry.path(), messages::DELETED_THERE);
@@ -308,34 +332,35 @@ impl<'a> Walk<'a> {
                     .and_then(|parent| parent.strip_prefix(&root).ok());
                 let folder = std::iter::once(top.clone())
                     .chain(parent.into_iter().flatten().map(escaped))
-                    .filter(|part| !part.is_empty())
+                    .filter(|component| !component.is_empty())
                     .collect::<Vec<_>>()
                     .join("/");
-                found(entry.path(), &entry.file_type(), folder, listing)
+                file_result(entry.path(), &entry.file_type(), folder, listing)
             }
             Err(found) => found,
         })
     }
 }
 
-/// Directly given files of one folder.
-struct Together {
+/// The folder of some directly given files.
+struct GivenFolder {
     folder: PathBuf,
     listing: Listing,
-    /// Files that describe another given file. If the photo itself was not given, they are imported.
+    /// The sidecars of the given files. A sidecar whose photo was not given is missing here, and is imported as a file.
     assigned: HashSet<PathBuf>,
 }
 
-impl Together {
-    fn found(&self, path: &Path, kind: &FileType) -> Found {
+impl GivenFolder {
+    /// The result for one directly given file of this folder.
+    fn result_for(&self, path: &Path, kind: &FileType) -> Found {
         let listed = self.listing.path(path.file_name().unwrap_or_default());
         if self.assigned.contains(&listed) && self.listing.is_assigned(&listed) {
-            return accompanying(path);
+            return sidecar_result(path);
         }
         let absolute = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
         let folder = absolute.parent().and_then(Path::file_name);
         let folder = folder.map(escaped).unwrap_or_default();
-        found(path, kind, folder, &self.listing)
+        file_result(path, kind, folder, &self.listing)
     }
 }
 
@@ -346,30 +371,33 @@ pub(super) fn left_out(path: &Path, reason: impl Into<Message>) -> Found {
     }
 }
 
-/// The result for a file that is read together with a photo.
-fn accompanying(path: &Path) -> Found {
+/// The result for a file that is read together with a photo. It is rejected if it cannot be opened, because its details
+/// would be lost.
+fn sidecar_result(path: &Path) -> Found {
     match fs::File::open(path) {
         Ok(_) => left_out(path, messages::DESCRIBES),
         Err(error) => rejected(path, reason(&error)),
     }
 }
 
-fn found(path: &Path, kind: &FileType, folder: String, listing: &Listing) -> Found {
+/// The result for a file that is to be imported, with the files that describe it. Pipes, sockets and devices are
+/// rejected.
+fn file_result(path: &Path, kind: &FileType, folder: String, listing: &Listing) -> Found {
     if kind.is_file() {
-        let mut beside = listing.beside(path.file_name().unwrap_or_default());
-        if doubt::has_oversized_sidecar(&beside) {
-            doubt::hide(&mut beside);
+        let mut describing_files = listing.describing_files(path.file_name().unwrap_or_default());
+        if doubt::has_oversized_sidecar(&describing_files) {
+            doubt::hide(&mut describing_files);
         }
         return Found::File {
             path: path.to_owned(),
             folder,
-            beside: (!beside.is_empty()).then(|| Box::new(beside)),
+            describing_files: (!describing_files.is_empty()).then(|| Box::new(describing_files)),
         };
     }
-    rejected(path, special(kind))
+    rejected(path, special_file_reason(kind))
 }
 
-fn special(kind: &FileType) -> MessageText {
+fn special_file_reason(kind: &FileType) -> MessageText {
     match platform::special_file(*kind) {
         Some(SpecialFile::Pipe) => messages::PIPE,
         Some(SpecialFile::Socket) => messages::SOCKET,
@@ -378,15 +406,16 @@ fn special(kind: &FileType) -> MessageText {
     }
 }
 
-fn fault(error: &walkdir::Error, root: &Path) -> Found {
+/// The result for an error of the walk, such as a folder that cannot be listed or a broken link.
+fn walk_error_result(error: &walkdir::Error, root: &Path) -> Found {
     let path = error.path().unwrap_or(root);
     if let Some(ancestor) = error.loop_ancestor() {
-        let said = messages::LINK_LOOP.with("path", escaped_path(ancestor));
-        return rejected(path, said);
+        let message = messages::LINK_LOOP.with("path", escaped_path(ancestor));
+        return rejected(path, message);
     }
-    let linked = path.is_symlink();
+    let is_link = path.is_symlink();
     match error.io_error() {
-        Some(io) if io.kind() == io::ErrorKind::NotFound && linked => {
+        Some(io) if io.kind() == io::ErrorKind::NotFound && is_link => {
             rejected(path, messages::LINK_NOWHERE)
         }
         Some(io) => rejected(path, reason(io)),
@@ -401,7 +430,7 @@ pub(super) fn rejected(path: &Path, reason: impl Into<Message>) -> Found {
     }
 }
 
-/// The message for a system error.
+/// The reason to show to people for an error from reading a file.
 pub fn reason(error: &io::Error) -> Message {
     match error.kind() {
         _ if platform::System::CURRENT.is_in_use(error) => messages::IN_USE.into(),

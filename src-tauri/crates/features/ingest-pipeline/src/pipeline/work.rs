@@ -1,4 +1,11 @@
-//! The threads of an import, and the queues between them.
+//! The threads of an import, and the bounded queues between them. [`Pipeline::run`] calls [`run`], which starts:
+//!
+//! - one scanner ([`Job::walk`]), which finds the files;
+//! - several workers ([`Job::work`]), which hash, copy and decode them (`work/file.rs`);
+//! - one publisher ([`Job::publish`]), which syncs the copies to disk and moves them into the store.
+//!
+//! A copied file is reported only after the publisher has made it durable, so the ledger never records an original that
+//! a power failure can still lose. Syncing is slow, so the publisher does it for groups of files.
 
 mod file;
 
@@ -23,16 +30,17 @@ use tokio::time::Instant;
 use super::archives::{self, Unpacked};
 use super::walk::Found;
 use super::{Candidate, ImportError, Outcome, Pipeline, Progress, Summary};
-use file::Wanted;
+use file::FileToImport;
 
-/// Maximum number of paths found but not processed yet: about 10 MB, or three times as much if each photo has
+/// The most files that are found but not processed yet. They take about 10 MB, or three times as much if each photo has
 /// sidecars.
-const AHEAD_MAX: usize = 65_536;
-/// Number of originals that are synced together.
+const QUEUED_FILES_MAX: usize = 65_536;
+/// The most originals that are synced together.
 const GROUP_MAX: usize = 32;
-const TICK: Duration = Duration::from_millis(100);
+/// The shortest time between two reports of progress.
+const PROGRESS_INTERVAL: Duration = Duration::from_millis(100);
 
-/// A file to import. If it comes from an archive, it exists as long as the second part.
+/// A result of the scan. For a file from an archive, the content exists until the [`Unpacked`] is dropped.
 type Queued = (Found, Option<Unpacked>);
 
 /// A file for the publisher, which reports it once its copy is on disk. A known file comes here only if its stored copy
@@ -45,17 +53,19 @@ struct Job<'a> {
     sink: mpsc::Sender<Outcome>,
     /// Set when the user cancels the import, or when it fails.
     stop: Cancel,
-    fatal: Mutex<Option<ImportError>>,
-    /// Older originals that this import has found intact, so that each is read only once; 32 bytes for each.
-    whole: Mutex<HashSet<FileHash>>,
-    // These four are the parts of `Progress`.
+    /// The first error that has stopped the import.
+    first_error: Mutex<Option<ImportError>>,
+    /// The stored originals that this import has found intact, so that each is verified only once. Each takes 32 bytes.
+    intact_originals: Mutex<HashSet<FileHash>>,
+    // The next four fields make up a `Progress`.
     found: AtomicU64,
     scanned: AtomicBool,
     bytes: AtomicU64,
     current: Mutex<String>,
-    ticked: Mutex<Instant>,
+    last_progress: Mutex<Instant>,
 }
 
+/// Runs an import to its end. See [`Pipeline::run`].
 pub(super) fn run(
     pipeline: &Pipeline,
     paths: Vec<PathBuf>,
@@ -66,31 +76,32 @@ pub(super) fn run(
         pipeline,
         sink,
         stop: cancel.child(),
-        fatal: Mutex::default(),
-        whole: Mutex::default(),
+        first_error: Mutex::default(),
+        intact_originals: Mutex::default(),
         found: AtomicU64::default(),
         scanned: AtomicBool::default(),
         bytes: AtomicU64::default(),
         current: Mutex::default(),
-        ticked: Mutex::new(Instant::now()),
+        last_progress: Mutex::new(Instant::now()),
     };
     let workers = pipeline.options.workers.max(1);
-    let (found_in, found_out) = sync_channel(AHEAD_MAX);
-    let (finished_in, finished_out) = sync_channel(GROUP_MAX.max(workers * 2));
-    let found_out = Mutex::new(found_out);
-    let ended = thread::scope(|scope| {
+    let (found_sender, found_receiver) = sync_channel(QUEUED_FILES_MAX);
+    let (finished_sender, finished_receiver) = sync_channel(GROUP_MAX.max(workers * 2));
+    let found_receiver = Mutex::new(found_receiver);
+    let no_thread_panicked = thread::scope(|scope| {
         let job = &job;
-        let found_out = &found_out;
+        let found_receiver = &found_receiver;
         let mut threads =
-            vec![scope.spawn(threads::inheriting(move || job.walk(paths, &found_in)))];
+            vec![scope.spawn(threads::inheriting(move || job.walk(paths, &found_sender)))];
         for _ in 0..workers {
-            let finished_in = finished_in.clone();
+            let finished_sender = finished_sender.clone();
             threads.push(scope.spawn(threads::inheriting(move || {
-                job.work(found_out, &finished_in);
+                job.work(found_receiver, &finished_sender);
             })));
         }
-        drop(finished_in);
-        threads.push(scope.spawn(threads::inheriting(move || job.publish(&finished_out))));
+        // The publisher ends when all senders are dropped, so only the workers may hold one.
+        drop(finished_sender);
+        threads.push(scope.spawn(threads::inheriting(move || job.publish(&finished_receiver))));
         // Join all threads, so that no panic is missed.
         let panicked = threads
             .into_iter()
@@ -98,13 +109,13 @@ pub(super) fn run(
             .filter(Result::is_err);
         panicked.count() == 0
     });
-    job.finish(ended)
+    job.finish(no_thread_panicked)
 }
 
 impl Job<'_> {
     /// Stops the import; the first error is kept.
     fn fail(&self, error: ImportError) {
-        self.fatal.lock().get_or_insert(error);
+        self.first_error.lock().get_or_insert(error);
         self.stop.cancel();
     }
 
@@ -126,25 +137,26 @@ impl Job<'_> {
         self.send(Outcome::Read(candidate));
     }
 
+    /// The scanner thread: puts every result of the scan into `queue`.
     fn walk(&self, paths: Vec<PathBuf>, queue: &SyncSender<Queued>) {
-        let pass_on = |found, unpacked| {
+        let emit = |found, unpacked| {
             self.found.fetch_add(1, Ordering::Relaxed);
             if queue.send((found, unpacked)).is_ok() {
-                self.tick(false);
+                self.report_progress(false);
             }
         };
         let scratch = &self.pipeline.options.scratch;
         let scan = Scan {
-            own: [self.pipeline.originals.dir(), self.pipeline.previews.dir()],
+            store_dirs: [self.pipeline.originals.dir(), self.pipeline.previews.dir()],
             scratch,
             stop: &self.stop,
-            downloads: self.pipeline.downloads,
-            opens: &|path| {
+            downloads_online_files: self.pipeline.downloads_online_files,
+            should_unpack: &|path| {
                 archives::is_takeout(path)
-                    || self.pipeline.unpacks
+                    || self.pipeline.unpacks_archives
                         && archives::survey::is_worth_unpacking(path, &self.stop)
             },
-            pass_on: &pass_on,
+            emit: &emit,
         };
         if let Err(source) = scan.run(paths) {
             self.fail(OriginalError::store(scratch, source).into());
@@ -153,53 +165,57 @@ impl Job<'_> {
             .store(!self.stop.is_cancelled(), Ordering::Relaxed);
     }
 
-    /// Processes files until the walk ends. After a stop it only empties the queue, so that the walk never blocks.
+    /// A worker thread: processes files until the scan ends. After a stop it still empties the queue, so that the
+    /// scanner never blocks.
     fn work(&self, queue: &Mutex<Receiver<Queued>>, publisher: &SyncSender<Finished>) {
         kinfolio_common::platform::lower_thread_priority();
         loop {
             let Ok((found, unpacked)) = queue.lock().recv() else {
                 return;
             };
-            let shown = |path: &Path| {
+            let display_path = |path: &Path| {
                 unpacked
                     .as_ref()
-                    .map_or(path, |file| &file.shown)
+                    .map_or(path, |file| &file.display_path)
                     .to_owned()
             };
             match found {
                 _ if self.stop.is_cancelled() => {}
                 Found::Rejected { path, reason } => self.reject(path, reason),
                 Found::LeftOut { path, reason } => {
-                    self.leave_out(escaped_path(&shown(&path)), reason);
+                    self.leave_out(escaped_path(&display_path(&path)), reason);
                 }
                 Found::Elsewhere { path, reason } => self.leave_out(path, reason),
                 Found::Folder(_) => {}
                 Found::File {
                     path,
                     folder,
-                    beside,
+                    describing_files,
                 } => {
-                    let mut beside = beside.unwrap_or_default();
-                    if beside.json.is_none() {
-                        self.pipeline.add_earlier_json(&path, &folder, &mut beside);
+                    let mut describing_files = describing_files.unwrap_or_default();
+                    if describing_files.json.is_none() {
+                        self.pipeline
+                            .add_earlier_json(&path, &folder, &mut describing_files);
                     }
-                    if beside.album.is_none() {
-                        beside.album = self.pipeline.earlier_album(&path, &folder);
+                    if describing_files.album.is_none() {
+                        describing_files.album = self.pipeline.earlier_album(&path, &folder);
                     }
-                    let file = Wanted::new(&path, shown(&path), folder, &beside);
+                    let file =
+                        FileToImport::new(&path, display_path(&path), folder, &describing_files);
                     let in_place = self.pipeline.in_place && unpacked.is_none();
-                    if let Err(error) = self.import(&file, in_place, publisher) {
+                    if let Err(error) = self.import_file(&file, in_place, publisher) {
                         self.fail(error);
                     }
                 }
             }
-            self.tick(false);
+            self.report_progress(false);
         }
     }
 
-    /// Syncs originals in groups and reports them.
+    /// The publisher thread: syncs originals in groups, and reports them. A group is whatever is waiting, so no file
+    /// waits for its group to fill.
     fn publish(&self, queue: &Receiver<Finished>) {
-        let mut store_fails = false;
+        let mut has_store_failed = false;
         while let Ok(first) = queue.recv() {
             let mut group = vec![first];
             while group.len() < GROUP_MAX {
@@ -207,9 +223,9 @@ impl Job<'_> {
                 group.push(next);
             }
             // Finished files are published even after a cancellation or a full disk, because renaming needs almost no
-            // space.
-            if !store_fails {
-                store_fails = self
+            // space. Once publishing itself has failed, the queue is only emptied, so that no worker blocks.
+            if !has_store_failed {
+                has_store_failed = self
                     .publish_group(group)
                     .map_err(|error| self.fail(error))
                     .is_err();
@@ -220,30 +236,32 @@ impl Job<'_> {
     fn publish_group(&self, group: Vec<Finished>) -> Result<(), ImportError> {
         let (copies, candidates): (Vec<_>, Vec<_>) = group.into_iter().unzip();
         let stored = self.pipeline.originals.publish(copies)?;
+        debug_assert_eq!(stored.len(), candidates.len(), "each copy has a result");
         for (mut candidate, stored) in candidates.into_iter().zip(stored) {
             match &mut candidate {
                 Candidate::New(file) => file.new = stored.new,
                 Candidate::Known(file) if stored.repaired => {
                     file.repaired = true;
-                    // They may show the damage.
+                    // The previews may show the damage.
                     self.pipeline.previews.remove(&file.id)?;
                 }
                 Candidate::Known(_) => {}
             }
             self.report(candidate);
         }
-        self.tick(false);
+        self.report_progress(false);
         Ok(())
     }
 
-    /// Reports the progress, at most once per [`TICK`]. If the channel is full, the report is dropped.
-    fn tick(&self, last: bool) {
+    /// Reports the progress, at most once per [`PROGRESS_INTERVAL`]. A report is dropped if the channel is full, except
+    /// for the final report, which always waits.
+    fn report_progress(&self, is_final: bool) {
         {
-            let mut ticked = self.ticked.lock();
-            if !last && ticked.elapsed() < TICK {
+            let mut last_progress = self.last_progress.lock();
+            if !is_final && last_progress.elapsed() < PROGRESS_INTERVAL {
                 return;
             }
-            *ticked = Instant::now();
+            *last_progress = Instant::now();
         }
         let progress = Outcome::Progress(Progress {
             found: self.found.load(Ordering::Relaxed),
@@ -251,7 +269,7 @@ impl Job<'_> {
             bytes: self.bytes.load(Ordering::Relaxed),
             current: self.current.lock().clone(),
         });
-        if last {
+        if is_final {
             self.send(progress);
         } else {
             // If the channel is full or closed, the next outcome handles it.
@@ -259,14 +277,15 @@ impl Job<'_> {
         }
     }
 
-    fn finish(&self, ended: bool) -> Result<Summary, ImportError> {
-        if let Some(error) = self.fatal.lock().take() {
+    /// The result of the import, after all threads have ended. `no_thread_panicked` is false after a bug.
+    fn finish(&self, no_thread_panicked: bool) -> Result<Summary, ImportError> {
+        if let Some(error) = self.first_error.lock().take() {
             return Err(error);
         }
-        if !ended {
+        if !no_thread_panicked {
             return Err(ImportError::Broken);
         }
-        self.tick(true);
+        self.report_progress(true);
         Ok(Summary {
             found: self.found.load(Ordering::Relaxed),
             bytes: self.bytes.load(Ordering::Relaxed),

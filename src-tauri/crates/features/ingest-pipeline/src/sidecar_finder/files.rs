@@ -1,5 +1,8 @@
-//! The files of folders by their possible purpose: photos, XMP sidecars and JSON files, with the rules by which they
-//! belong together. This module looks at names only.
+//! The naming rules by which a photo finds its XMP sidecar and its JSON file. [`Files`] sorts the files of a folder by
+//! their endings, and looks up the sidecars of each photo.
+//!
+//! This module reads no content, so the same rules serve folders on a disk and the paths from a browser (`by_name.rs`).
+//! Names are compared in *normalised* form: in lower case and in one Unicode normal form.
 
 use std::collections::HashMap;
 use std::ffi::OsStr;
@@ -21,16 +24,17 @@ impl ByName {
         self.0.entry(key).or_default().push(path);
     }
 
-    /// Finds the file with this normalised name, preferably one that starts like `like`.
-    pub(super) fn find(&self, key: &str, like: &OsStr) -> Option<PathBuf> {
+    /// Finds the file with the normalised name `key`. If there are several, such as `a.xmp` and `A.xmp`, it prefers the
+    /// file that is spelled like `photo_name`.
+    pub(super) fn find(&self, key: &str, photo_name: &OsStr) -> Option<PathBuf> {
         let all = self.0.get(key)?;
-        let like = like.as_encoded_bytes();
-        let begins = |path: &&PathBuf| {
-            like.starts_with(path.file_stem().unwrap_or_default().as_encoded_bytes())
+        let photo_name = photo_name.as_encoded_bytes();
+        let is_spelled_alike = |path: &&PathBuf| {
+            photo_name.starts_with(path.file_stem().unwrap_or_default().as_encoded_bytes())
         };
         // All invalid UTF-8 is normalised to the same character, so such names must match exactly.
         let any = all.iter().min().filter(|_| !key.contains('\u{fffd}'));
-        all.iter().find(begins).or(any).cloned()
+        all.iter().find(is_spelled_alike).or(any).cloned()
     }
 
     /// All files with their normalised names.
@@ -40,6 +44,7 @@ impl ByName {
     }
 }
 
+/// A file whose ending is that of a picture or a video.
 #[derive(Debug, Clone)]
 pub(super) struct Photo {
     pub(super) path: PathBuf,
@@ -49,6 +54,7 @@ pub(super) struct Photo {
 }
 
 impl Photo {
+    /// Returns `None` unless the path has the ending of a picture or a video.
     pub(super) fn at(path: &Path) -> Option<Self> {
         let folded = names::folded(&path.file_name()?.to_string_lossy());
         let extension = names::split(&folded).1.strip_prefix('.')?;
@@ -65,12 +71,13 @@ impl Photo {
     }
 }
 
-/// The files of one folder, or of the parts of one folder.
+/// The files of one folder, or of the folders with the same name in several archives of a Takeout.
 #[derive(Debug, Default)]
 pub(super) struct Files {
     pub(super) photos: Vec<Photo>,
-    /// Names without `.xmp` and `.json`.
+    /// The XMP files, by their names without `.xmp`.
     pub(super) xmps: ByName,
+    /// The JSON files, by their names without `.json`.
     pub(super) jsons: ByName,
     /// Other files that can have a sidecar named after their full name.
     pub(super) others: Vec<PathBuf>,
@@ -94,9 +101,9 @@ impl Files {
     }
 
     pub(super) fn add(&mut self, path: PathBuf) {
-        if let Some(key) = without(&path, ".xmp") {
+        if let Some(key) = folded_name_without(&path, ".xmp") {
             self.xmps.insert(key, path);
-        } else if let Some(key) = without(&path, ".json") {
+        } else if let Some(key) = folded_name_without(&path, ".json") {
             self.jsons.insert(key, path);
         } else if let Some(photo) = Photo::at(&path) {
             self.add_photo(photo);
@@ -111,7 +118,8 @@ impl Files {
         self.photos.push(photo);
     }
 
-    /// Adds the JSON files of a folder that has no photos of its own.
+    /// Adds the JSON files of one of the [`JSON_FOLDERS`]. If that folder has photos, it is an album that happens to
+    /// have this name, and nothing is added.
     fn add_jsons_in(&mut self, dir: &Path) {
         let mut inner = Self::default();
         let files = entries(dir).filter(|(_, is_file)| *is_file);
@@ -127,7 +135,7 @@ impl Files {
         }
     }
 
-    /// Adds the photos and JSON files of another part of this folder.
+    /// Adds the photos and JSON files that another archive of the Takeout has in this folder.
     pub(super) fn unite(&mut self, mut other: Self) {
         for photo in std::mem::take(&mut other.photos) {
             self.add_photo(photo);
@@ -135,25 +143,27 @@ impl Files {
         self.add_jsons_of(other);
     }
 
-    /// Photos and films with this normalised name before the extension.
+    /// The photos and videos with this normalised name before the extension.
     pub(super) fn with_stem(&self, stem: &str) -> impl Iterator<Item = &Photo> + use<'_> {
         let all = self.stems.get(stem).into_iter().flatten();
         all.map(move |at| &self.photos[*at])
     }
 
-    /// The sidecar of a file that is not a photo. It has the file's whole name.
+    /// The sidecar of a file that is not a photo. It must have the file's whole name, such as `a.pdf.xmp`.
     pub(super) fn sidecar_of_other(&self, name: &OsStr) -> Option<PathBuf> {
         self.xmps
             .find(&names::folded(&name.to_string_lossy()), name)
     }
 
+    /// The sidecar of a photo: `IMG_1.JPG.xmp`, or else `IMG_1.xmp`.
     pub(super) fn sidecar_of(&self, photo: &Photo) -> Option<PathBuf> {
-        let whole = self.xmps.find(&photo.folded, photo.name());
-        whole.or_else(|| self.xmps.find(names::split(&photo.folded).0, photo.name()))
+        let with_full_name = self.xmps.find(&photo.folded, photo.name());
+        with_full_name.or_else(|| self.xmps.find(names::split(&photo.folded).0, photo.name()))
     }
 
-    /// Each photo with its sidecar, and with `IMG_1.xmp` as a second one if the first is `IMG_1.JPG.xmp`. That does not
-    /// apply if it is the only sidecar of another file, as Lightroom's is of `IMG_1.NEF`.
+    /// Each photo with its first and second sidecar. `IMG_1.xmp` is the second sidecar if the first is `IMG_1.JPG.xmp`.
+    /// That does not apply if `IMG_1.xmp` is the first sidecar of another file, as when Lightroom wrote it for
+    /// `IMG_1.NEF`.
     pub(super) fn sidecars(&self) -> Vec<(&Photo, Option<PathBuf>, Option<PathBuf>)> {
         let first = Vec::from_iter(self.photos.iter().map(|photo| self.sidecar_of(photo)));
         let taken = std::collections::HashSet::<_>::from_iter(first.iter().flatten());
@@ -166,6 +176,7 @@ impl Files {
             .collect()
     }
 
+    /// The JSON file about a photo or video.
     pub(super) fn json_of(&self, photo: &Photo) -> Option<PathBuf> {
         if self.jsons.0.is_empty() {
             return None;
@@ -196,14 +207,14 @@ fn entries(dir: &Path) -> impl Iterator<Item = (PathBuf, bool)> + use<> {
         let kind = entry.file_type().ok()?;
         let path = entry.path();
         // Metadata files that macOS creates on other file systems are never imported either.
-        let is_hidden_twin = entry.file_name().as_encoded_bytes().starts_with(b"._");
+        let is_macos_metadata = entry.file_name().as_encoded_bytes().starts_with(b"._");
         let is_file = kind.is_file() || (kind.is_symlink() && path.is_file());
-        (!is_hidden_twin && (is_file || kind.is_dir())).then_some((path, is_file))
+        (!is_macos_metadata && (is_file || kind.is_dir())).then_some((path, is_file))
     })
 }
 
-/// The normalised name without this ending.
-pub(super) fn without(path: &Path, ending: &str) -> Option<String> {
+/// The normalised file name without `ending`. Returns `None` if the name has another ending, or nothing before it.
+pub(super) fn folded_name_without(path: &Path, ending: &str) -> Option<String> {
     let folded = names::folded(&path.file_name()?.to_string_lossy());
     folded
         .strip_suffix(ending)

@@ -1,10 +1,12 @@
-//! The dates in iCloud's lists, as Apple and as spreadsheet programs write them.
+//! Parses the dates in iCloud's lists, as Apple writes them and as spreadsheet programs rewrite them.
+//!
+//! A single date such as `3/9/2019` can be in March or in September. All dates of one list have the same format, so
+//! they are parsed together: `3/13/2019` in another row settles it. If nothing does, no date is guessed.
 
 use jiff::civil::DateTime;
 
-/// How Apple writes dates, and then the ways of spreadsheet programs. A list has only one of them, so the others in it
-/// tell whether `3/9/2019` is in March.
-const DATES: [&str; 10] = [
+/// The formats that are tried: Apple's first, and then those of spreadsheet programs.
+const DATE_FORMATS: [&str; 10] = [
     "%A %B %d,%Y %I:%M %p GMT",
     "%A %B %d, %Y %I:%M %p GMT",
     "%Y-%m-%d %H:%M",
@@ -17,10 +19,14 @@ const DATES: [&str; 10] = [
     "%d/%m/%Y %H:%M",
 ];
 
-/// The times in Unix milliseconds, in the format that fits the most of them.
+/// Parses all dates of one list as UTC, in the format that fits the most of them. Returns Unix milliseconds for each
+/// text, or `None` for a text that does not fit.
+///
+/// Fails if no format fits any date, or if the best formats disagree.
 pub(super) fn dates(texts: &[&str]) -> Result<Vec<Option<i64>>, String> {
     let parse = |format: &str, text: &str| {
         let text = text.replace(['\u{a0}', '\u{202f}'], " ");
+        // `%Y` reads the `19` of `3/9/19` as the year 19. Such a date is parsed again with a two-digit year.
         let time = DateTime::strptime(format, &text)
             .ok()
             .filter(|time| time.year() > 999)
@@ -36,15 +42,17 @@ pub(super) fn dates(texts: &[&str]) -> Result<Vec<Option<i64>>, String> {
                 .as_millisecond(),
         )
     };
-    let readings = DATES.map(|format| Vec::from_iter(texts.iter().map(|text| parse(format, text))));
+    let readings =
+        DATE_FORMATS.map(|format| Vec::from_iter(texts.iter().map(|text| parse(format, text))));
     let count = |reading: &Vec<Option<i64>>| reading.iter().flatten().count();
-    let most = readings.iter().map(count).max().unwrap_or(0);
+    let best_count = readings.iter().map(count).max().unwrap_or(0);
     let mut best = readings
         .into_iter()
-        .filter(|reading| count(reading) == most);
+        .filter(|reading| count(reading) == best_count);
     let first = best.next().unwrap_or_default();
+    debug_assert_eq!(first.len(), texts.len(), "each text has a result");
     match texts.iter().find(|text| !text.is_empty()) {
-        Some(text) if most == 0 || best.any(|other| other != first) => {
+        Some(text) if best_count == 0 || best.any(|other| other != first) => {
             Err(format!("dates such as {text:.40} are not clear"))
         }
         _ => Ok(first),

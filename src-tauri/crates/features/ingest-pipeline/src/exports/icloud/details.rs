@@ -1,4 +1,8 @@
-//! The rows of `Photo Details.csv`. Only those that may be about a file of the import are kept.
+//! Reads the rows of iCloud's `Photo Details.csv`: the name of each photo, its date, and whether it is a favourite,
+//! hidden or deleted. `matching.rs` then assigns the rows to files.
+//!
+//! The reader also records every sign that rows are damaged or missing, because a lost row may be the one that hides a
+//! photo. To save memory, it keeps only the rows whose name may match a file of the import.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -23,18 +27,20 @@ const ROW_BYTES: usize = 256;
 /// One photo in a list.
 #[derive(Clone, Debug)]
 pub(super) struct Row<'a> {
+    /// The list that has this row.
     pub(super) list: &'a Path,
-    /// As the list writes it.
+    /// The photo's file name, as the list spells it.
     pub(super) name: String,
     pub(super) is_favorite: bool,
     /// `None` if the row does not say so clearly.
     pub(super) is_hidden: Option<bool>,
     pub(super) is_deleted: bool,
-    /// It lacks the seconds, so the camera's own time is better.
+    /// The capture time in Unix milliseconds. It lacks the seconds, so it counts only if the file has no time.
     pub(super) dated_ms: Option<i64>,
 }
 
 impl Row<'_> {
+    /// Whether the row calls the photo hidden, or leaves that open.
     pub(super) fn may_be_hidden(&self) -> bool {
         self.is_hidden != Some(false)
     }
@@ -43,13 +49,13 @@ impl Row<'_> {
 /// Rows by their names in lower case, in the order of their lists.
 pub(super) type Rows<'a> = BTreeMap<String, Vec<Row<'a>>>;
 
-/// One list, or all lists of a folder.
+/// The content of one details list, or of all details lists in a folder.
 #[derive(Default)]
 pub(super) struct Details<'a> {
     pub(super) rows: Rows<'a>,
     /// For each list, the names that no file of the import has.
     pub(super) absent: BTreeMap<&'a Path, Unmatched>,
-    /// Whether one of those may be hidden.
+    /// Whether a row in `absent` may be about a hidden photo.
     pub(super) has_absent_hidden: bool,
     /// Whether rows may be missing, as in a list that is cut off.
     pub(super) is_incomplete: bool,
@@ -58,7 +64,7 @@ pub(super) struct Details<'a> {
 }
 
 impl<'a> Details<'a> {
-    /// Also returns what the receipt says about values that are not clear.
+    /// Reads the rows of `table`, which is the content of `list`. Also returns the receipt's note about unclear values.
     ///
     /// # Errors
     /// Why the list cannot tell which photos are hidden.
@@ -66,16 +72,16 @@ impl<'a> Details<'a> {
         list: &'a Path,
         table: &Table<'_>,
         names: &Names<'_>,
-        of_import: &Budget,
+        import_budget: &Budget,
     ) -> Result<(Self, Option<Message>), Message> {
         if !table.has_clear_columns() {
             return Err(messages::LIST_COLUMNS.into());
         }
         let mut reader = RowReader::new(list, table)?;
-        let of_list = Budget::of_bytes(EXPORT_FILE_DETAILS_BYTES_MAX);
+        let list_budget = Budget::of_bytes(EXPORT_FILE_DETAILS_BYTES_MAX);
         let mut details = Self::default();
-        let mut kept = Vec::new();
-        let read = table.for_each_row(|record| {
+        let mut relevant_rows = Vec::new();
+        let within_limits = table.for_each_row(|record| {
             let Some(row) = reader.row(record) else {
                 return Ok(());
             };
@@ -87,21 +93,24 @@ impl<'a> Details<'a> {
             }
             let created = reader.cell(record, Column::Created).unwrap_or_default();
             let bytes = (ROW_BYTES + 2 * key.len() + created.len()) as u64;
-            of_list.take_entry(bytes)?;
-            of_import.take_entry(bytes)?;
-            kept.push((key, row, created.to_owned()));
+            list_budget.take_entry(bytes)?;
+            import_budget.take_entry(bytes)?;
+            relevant_rows.push((key, row, created.to_owned()));
             Ok(())
         });
-        read.map_err(|_| Message::from(messages::EXPORT_TOO_LARGE))?;
+        within_limits.map_err(|_| Message::from(messages::EXPORT_TOO_LARGE))?;
         if reader.has_other_header {
             return Err(messages::LIST_COLUMNS.into());
         }
-        let is_empty = kept.is_empty() && details.absent.is_empty();
-        details.is_incomplete = is_empty || reader.has_odd_row || table.has_open_quote();
+        let is_empty = relevant_rows.is_empty() && details.absent.is_empty();
+        details.is_incomplete = is_empty || reader.has_malformed_row || table.has_open_quote();
 
-        let dates = dates(&Vec::from_iter(kept.iter().map(|(.., text)| text.as_str())));
-        for (at, (key, mut row, _)) in kept.into_iter().enumerate() {
-            row.dated_ms = dates.as_ref().ok().and_then(|dates| dates[at]);
+        // The dates are parsed together, because only the whole list shows their format.
+        let dates = dates(&Vec::from_iter(
+            relevant_rows.iter().map(|(.., text)| text.as_str()),
+        ));
+        for (index, (key, mut row, _)) in relevant_rows.into_iter().enumerate() {
+            row.dated_ms = dates.as_ref().ok().and_then(|dates| dates[index]);
             details.rows.entry(key).or_default().push(row);
         }
         let unknown_word = reader
@@ -110,6 +119,7 @@ impl<'a> Details<'a> {
         Ok((details, unknown_word.or(dates.err()).map(unreadable)))
     }
 
+    /// Whether any row may be about a hidden photo.
     pub(super) fn has_hidden(&self) -> bool {
         self.has_absent_hidden || self.rows.values().flatten().any(Row::may_be_hidden)
     }
@@ -129,35 +139,40 @@ impl<'a> Details<'a> {
 struct RowReader<'a, 't> {
     list: &'a Path,
     table: &'t Table<'t>,
-    /// Whether the list has a word for no. Otherwise an empty cell means that.
-    writes_no: bool,
+    /// Whether the list spells out "no" anywhere. If it does, an empty cell is unclear. Otherwise an empty cell means
+    /// no.
+    spells_out_no: bool,
+    /// The first cell that is neither yes nor no.
     unknown_word: Option<String>,
-    has_odd_row: bool,
+    /// Whether a row has a line break or the wrong number of cells, so that other rows may be lost.
+    has_malformed_row: bool,
+    /// Whether a second header with different columns was found. The rows below it would be read wrongly.
     has_other_header: bool,
 }
 
 impl<'a, 't> RowReader<'a, 't> {
+    /// Scans all rows once, to find out whether the list spells out "no".
     fn new(list: &'a Path, table: &'t Table<'t>) -> Result<Self, Message> {
         let mut reader = Self {
             list,
             table,
-            writes_no: false,
+            spells_out_no: false,
             unknown_word: None,
-            has_odd_row: false,
+            has_malformed_row: false,
             has_other_header: false,
         };
-        let read = table.for_each_row(|record| {
+        let within_limits = table.for_each_row(|record| {
             let is_no = |column| {
                 let word = reader.cell(record, column).filter(|word| !word.is_empty());
                 word.and_then(answer) == Some(false)
             };
-            reader.writes_no = reader.writes_no
+            reader.spells_out_no = reader.spells_out_no
                 || [Column::Favorite, Column::Hidden, Column::Deleted]
                     .into_iter()
                     .any(is_no);
             Ok(())
         });
-        read.map_err(|_| Message::from(messages::EXPORT_TOO_LARGE))?;
+        within_limits.map_err(|_| Message::from(messages::EXPORT_TOO_LARGE))?;
         Ok(reader)
     }
 
@@ -165,10 +180,11 @@ impl<'a, 't> RowReader<'a, 't> {
         record.get(self.table.position(column)?).map(str::trim)
     }
 
+    /// The yes or no in a cell. Returns `None` if the cell is missing or unclear.
     fn answer(&mut self, record: &StringRecord, column: Column) -> Option<bool> {
         let word = self
             .cell(record, column)
-            .filter(|word| !word.is_empty() || !self.writes_no)?;
+            .filter(|word| !word.is_empty() || !self.spells_out_no)?;
         let answer = answer(word);
         if answer.is_none() {
             self.unknown_word
@@ -177,15 +193,15 @@ impl<'a, 't> RowReader<'a, 't> {
         answer
     }
 
-    /// `None` for a further header, as in lists that were joined.
+    /// Reads one row. Returns `None` for a repeated header, as in lists that were joined.
     fn row(&mut self, record: &StringRecord) -> Option<Row<'a>> {
         if let Some(is_same) = self.table.compare_header(record) {
             self.has_other_header |= !is_same;
             return None;
         }
         // A quote that is not closed swallows the rows behind it.
-        let has_lines = record.iter().any(|cell| cell.contains(['\r', '\n']));
-        self.has_odd_row |= has_lines || record.len() != self.table.width();
+        let has_line_break = record.iter().any(|cell| cell.contains(['\r', '\n']));
+        self.has_malformed_row |= has_line_break || record.len() != self.table.width();
         let name = self.cell(record, Column::Name).unwrap_or_default();
         // A comma in a name without quotes moves the other cells to the right.
         let has_media = |cell: &&str| has_media_name(Path::new(cell.trim()));
@@ -194,6 +210,8 @@ impl<'a, 't> RowReader<'a, 't> {
         let is_hidden = match self.table.position(Column::Hidden) {
             Some(_) if is_shifted => None,
             Some(_) => self.answer(record, Column::Hidden),
+            // Without this column the list hides nothing. `Table::has_clear_columns` has checked that no unknown column
+            // can take its place.
             None => Some(false),
         };
         Some(Row {

@@ -1,17 +1,18 @@
-//! The files of an export by the names under which its lists have them. Apple lists two photos as `a.jpg`, and calls
-//! the second file `a-1.jpg`.
+//! Finds the files that a name in one of iCloud's lists can mean. If two photos are called `a.jpg`, Apple lists both
+//! under that name, and calls the second file `a-1.jpg`. So a name can mean a file with exactly that name, or with a
+//! number added.
 
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
-use crate::exports::name;
+use crate::exports::folded_name;
 
-/// Some files. All names are in lower case.
+/// An index of files by name. Keys and arguments are normalised names, as `folded_name` returns them.
 #[derive(Default)]
 pub(super) struct Names<'a> {
-    /// By their own names.
+    /// The files by their own names.
     exact: HashMap<String, Vec<&'a Path>>,
-    /// By their names without a number, in the order of the numbers.
+    /// The files that have a number, by their names without it, in the order of the numbers.
     numbered: HashMap<String, Vec<(u32, &'a Path)>>,
 }
 
@@ -19,7 +20,7 @@ impl<'a> Names<'a> {
     pub(super) fn of(paths: impl Iterator<Item = &'a Path>) -> Self {
         let mut names = Self::default();
         for path in paths {
-            let name = name(path);
+            let name = folded_name(path);
             if let Some((plain, number)) = without_number(&name) {
                 names
                     .numbered
@@ -29,7 +30,7 @@ impl<'a> Names<'a> {
             }
             names.exact.entry(name).or_default().push(path);
         }
-        names.numbered.values_mut().for_each(|all| all.sort());
+        names.numbered.values_mut().for_each(|files| files.sort());
         names
     }
 
@@ -43,14 +44,15 @@ impl<'a> Names<'a> {
         self.exact.get(name).map_or(&[], Vec::as_slice)
     }
 
-    /// The files that have it with a number.
+    /// The files that have this name with a number added, in the order of the numbers.
     pub(super) fn numbered(&self, name: &str) -> impl Iterator<Item = &'a Path> {
-        let all = self.numbered.get(name).into_iter().flatten();
-        all.map(|(_, path)| *path)
+        let files = self.numbered.get(name).into_iter().flatten();
+        files.map(|(_, path)| *path)
     }
 }
 
-/// `a.jpg` and 2 for `a-2.jpg`, and for `a(2).jpg`, `a (2).jpg` and `a 2.jpg`, as programs that unpack write them.
+/// Splits `a-2.jpg` into `a.jpg` and 2. It also accepts `a(2).jpg`, `a (2).jpg` and `a 2.jpg`, which programs write
+/// when they unpack an archive. Returns `None` for a name without a number.
 fn without_number(name: &str) -> Option<(String, u32)> {
     let (stem, extension) = name.rsplit_once('.')?;
     let (stem, number) = match stem.strip_suffix(')') {
@@ -63,14 +65,15 @@ fn without_number(name: &str) -> Option<(String, u32)> {
     ))
 }
 
-/// What all files of one photo share, such as the two of a Live Photo.
+/// The name without its extension, which the photo and the video of a Live Photo share.
 pub(super) fn stem(name: &str) -> &str {
     name.rsplit_once('.').map_or(name, |(stem, _)| stem)
 }
 
-/// A key that sorts `list.csv` before `list-2.csv`, and that before `list-10.csv`.
-pub(super) fn in_order(path: &Path) -> (PathBuf, u32) {
-    let name = name(path);
+/// A key that sorts `list.csv` before `list-2.csv`, and `list-2.csv` before `list-10.csv`. It consists of the path
+/// without the number, and the number, which is 0 if there is none.
+pub(super) fn sort_key(path: &Path) -> (PathBuf, u32) {
+    let name = folded_name(path);
     let (plain, number) = without_number(&name).unwrap_or((name, 0));
     (path.with_file_name(plain), number)
 }

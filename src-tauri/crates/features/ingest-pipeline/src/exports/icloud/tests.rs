@@ -12,12 +12,12 @@ use crate::messages;
 #[track_caller]
 fn check(files: &[(&str, &str)], expected: &str) {
     let inside = |(path, text): &(&str, &str)| (format!("iCloud {path}"), (*text).to_owned());
-    let told = Texts::of(files.iter().map(inside)).told();
+    let infos = Texts::of(files.iter().map(inside)).infos();
     let mut lines = Vec::new();
     for (path, _) in files {
-        let told = told.get(&format!("iCloud {path}")).cloned();
-        let (entry, advice) = told
-            .map(|told| (told.entry, told.advice))
+        let info = infos.get(&format!("iCloud {path}")).cloned();
+        let (entry, advice) = info
+            .map(|info| (info.entry, info.advice))
             .unwrap_or_default();
         let mut line = path.rsplit('/').next().unwrap().to_owned();
         for (is_set, word) in [

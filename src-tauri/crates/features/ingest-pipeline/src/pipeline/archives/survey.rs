@@ -1,4 +1,5 @@
-//! What the list of an archive's files says about it.
+//! Looks at the names in an archive without unpacking it. This decides whether an import unpacks the archive, and what
+//! the receipt says about an archive that stays one file or that may not be read completely.
 
 use std::fs::File;
 use std::io::{self, BufReader, Read, Seek};
@@ -9,18 +10,20 @@ use kinfolio_messages::Message;
 use kinfolio_stores::Cancel;
 use zip::ZipArchive;
 
-use super::{for_each_file, go_on, is_zip, messages, reading, stem, why_unread};
+use super::{check_cancelled, for_each_file, is_zip, messages, reading, stem, unreadable_reason};
 use crate::exports::{Exports, OnDisk};
 use crate::other_libraries::is_any_database;
 use kinfolio_formats::endings::has_media_name;
 
+/// What the names in an archive show.
 #[derive(Default)]
 struct Survey {
     /// The number of photos and videos, by their names.
     photos: u64,
-    /// Whether it has further archives, or text files about the photos in other parts of an export.
+    /// Whether the archive has further archives, or text files about the photos in other parts of an export.
     leads_to_photos: bool,
-    /// Databases are not read in archives. Without its database, a library would show hidden and deleted photos.
+    /// Whether the archive has another program's database. Databases inside archives are not read, so unpacking would
+    /// import that program's hidden and deleted photos as ordinary ones.
     has_library: bool,
 }
 
@@ -34,22 +37,24 @@ impl Survey {
     }
 }
 
-/// Whether a file is an archive with photos that can be unpacked. All others are stored as they are.
+/// Whether a file is a readable archive that has photos or leads to some, and has no database of another program. The
+/// import stores other archives as single files.
 pub(in crate::pipeline) fn is_worth_unpacking(path: &Path, stop: &Cancel) -> bool {
     let mut survey = Survey::default();
     let is_readable = stem(path).is_some()
         && for_each_file(path, &mut |name, _, _| {
             survey.count(path, name);
-            go_on(stop)
+            check_cancelled(stop)
         })
         .is_ok();
     is_readable && !survey.has_library && (survey.photos > 0 || survey.leads_to_photos)
 }
 
-/// What the receipt says about an archive that is stored as it is. `content` is where to read it.
+/// The receipt's note about an archive that is stored as a single file. The archive is read from `content`, and `name`
+/// tells its format.
 pub(in crate::pipeline) fn advice(content: &Path, name: &Path) -> Message {
     let mut survey = Survey::default();
-    // Other kinds would have to be read to their end.
+    // Only a ZIP has a directory of its names. Other formats would have to be read to their end.
     let listed = is_zip(name).then(|| {
         let file = File::open(content)?;
         let size = file.metadata()?.len();
@@ -59,20 +64,23 @@ pub(in crate::pipeline) fn advice(content: &Path, name: &Path) -> Message {
         })
     });
     match listed {
-        Some(Err(error)) => why_unread(error),
+        Some(Err(error)) => unreadable_reason(error),
         _ if survey.has_library => messages::ARCHIVE_HAS_LIBRARY.into(),
         _ if survey.photos > 0 => messages::ARCHIVE_HAS_PHOTOS.with("count", survey.photos),
         _ => messages::ARCHIVE_KEPT.into(),
     }
 }
 
-/// Whether a ZIP has names that are neither UTF-8 nor look right in code page 437, which its standard prescribes.
+/// Whether a ZIP has names that are neither UTF-8 nor look right in code page 437, which the ZIP standard prescribes.
+/// Such an archive probably uses another code page, so its names come out wrong.
 pub(super) fn has_unclear_names(archive: &Path) -> bool {
+    // A Western name has only short runs of accented letters. Other scripts, read as code page 437, give long runs or
+    // symbols.
     let is_western = |letters: &str| {
         letters.chars().count() <= 3
             && letters
                 .chars()
-                .all(|one| ('À'..='ÿ').contains(&one) && one.is_alphabetic())
+                .all(|character| ('À'..='ÿ').contains(&character) && character.is_alphabetic())
     };
     let file = File::open(archive).ok().filter(|_| is_zip(archive));
     file.and_then(|file| ZipArchive::new(BufReader::new(file)).ok())
@@ -82,21 +90,23 @@ pub(super) fn has_unclear_names(archive: &Path) -> bool {
                     str::from_utf8(file.name_raw()).is_err()
                         && !file
                             .name()
-                            .split(|one: char| one.is_ascii())
+                            .split(|character: char| character.is_ascii())
                             .all(is_western)
                 })
             })
         })
 }
 
-/// Whether a ZIP may have more files than the crate `zip` shows, which reads the last of several joined archives, and
-/// keeps one file for each name.
+/// Whether a ZIP may have more files than the crate `zip` returns. That crate reads only the last of several
+/// concatenated archives, and keeps one file for each name. The receipt has to say so, or somebody might delete an
+/// archive that still has photos.
 pub(super) fn hides_files(archive: &Path) -> io::Result<bool> {
     let zip = ZipArchive::new(BufReader::new(File::open(archive)?))?;
     if zip.offset() > 0 {
         return Ok(true);
     }
-    let shown = zip.len();
+    // Count the records of the central directory, each of which has a header of 46 bytes, and compare.
+    let returned = zip.len();
     let start = zip.central_directory_start();
     let mut records = 0;
     let mut head = [0; 46];
@@ -112,5 +122,5 @@ pub(super) fn hides_files(archive: &Path) -> io::Result<bool> {
                 .sum(),
         )?;
     }
-    Ok(records > shown)
+    Ok(records > returned)
 }

@@ -41,12 +41,21 @@ fn found_in(files: &[(&str, &str)], given: &[&str]) -> Vec<String> {
     );
     all.retain(|found| !matches!(found, Found::LeftOut { .. }));
     let lines = all.into_iter().map(|found| match found {
-        Found::File { path, beside, .. } => {
-            let beside = beside.unwrap_or_default();
-            let files = [&beside.xmp, &beside.json].into_iter().flatten();
+        Found::File {
+            path,
+            describing_files,
+            ..
+        } => {
+            let describing_files = describing_files.unwrap_or_default();
+            let files = [&describing_files.xmp, &describing_files.json]
+                .into_iter()
+                .flatten();
             let files = files.map(|path| short(path));
-            let album = beside.album.iter().map(|title| format!("album {title}"));
-            let notes = beside.picasa.iter().map(|_| "Picasa".to_owned());
+            let album = describing_files
+                .album
+                .iter()
+                .map(|title| format!("album {title}"));
+            let notes = describing_files.picasa.iter().map(|_| "Picasa".to_owned());
             let all: Vec<_> = files.chain(album).chain(notes).collect();
             match all.as_slice() {
                 [] => short(&path),

@@ -1,4 +1,8 @@
-//! What a worker does with one file: it is copied, or left in place.
+//! What a worker thread does with one file. [`Job::import_file`] hashes the file, asks whether it is new, and then
+//! either copies it into the store or leaves it in place.
+//!
+//! A new file is decoded and gets previews. Of a duplicate, only the sidecars are read, because they may add details. A
+//! duplicate also repairs the library's copy if that is missing or damaged.
 
 use std::path::{Path, PathBuf};
 use std::sync::atomic::Ordering;
@@ -19,30 +23,32 @@ use super::{Finished, Job};
 use crate::messages;
 use crate::pipeline::{
     Candidate, ImportError, KnownFile, Outcome, Prepared, Presence, Refusal, SourceFile,
-    SourceSidecar, advice, archives, is_locked, walk,
+    SourceSidecar, advice, archives, is_from_locked_folder, walk,
 };
 
 /// A file to import.
-pub(super) struct Wanted<'a> {
-    /// Where to read it.
+pub(super) struct FileToImport<'a> {
+    /// Where to read the content. For a file from an archive, this is a temporary file.
     source: &'a Path,
-    /// The path by which people know it.
+    /// The path by which people know the file. It differs from `source` only for a file from an archive.
     path: PathBuf,
+    /// The name that the photo gets. A name from another program's database wins, because Apple Photos names its files
+    /// by UUID.
     name: String,
     folder: String,
-    beside: &'a DescribingFiles,
-    /// Its XMP sidecars, before they are read.
+    describing_files: &'a DescribingFiles,
+    /// The XMP sidecars, with their state before they are read.
     sidecars: Vec<SourceSidecar>,
 }
 
-impl<'a> Wanted<'a> {
+impl<'a> FileToImport<'a> {
     pub(super) fn new(
         source: &'a Path,
         path: PathBuf,
         folder: String,
-        beside: &'a DescribingFiles,
+        describing_files: &'a DescribingFiles,
     ) -> Self {
-        let known_as = beside
+        let known_as = describing_files
             .entry
             .as_ref()
             .and_then(|entry| entry.name.as_deref())
@@ -58,20 +64,21 @@ impl<'a> Wanted<'a> {
             })
         };
         Self {
-            sidecars: beside
+            sidecars: describing_files
                 .xmp
                 .iter()
-                .chain(&beside.second_xmp)
+                .chain(&describing_files.second_xmp)
                 .filter_map(sidecar)
                 .collect(),
             source,
             path,
             name,
             folder,
-            beside,
+            describing_files,
         }
     }
 
+    /// This file as a duplicate of the original `id`.
     fn as_known(&self, id: FileHash, described: Described) -> KnownFile {
         KnownFile {
             id,
@@ -86,22 +93,25 @@ impl<'a> Wanted<'a> {
 }
 
 impl Job<'_> {
-    /// Gives a file its outcome, or passes it to the publisher.
-    pub(super) fn import(
+    /// Sends the file's outcome, or passes the file to the publisher, which then sends it. An error stops the whole
+    /// import. A file that cannot be read is only rejected.
+    pub(super) fn import_file(
         &self,
-        file: &Wanted<'_>,
+        file: &FileToImport<'_>,
         in_place: bool,
         publisher: &SyncSender<Finished>,
     ) -> Result<(), ImportError> {
         let source = file.source;
         let path = &file.path;
         self.current.lock().clone_from(&file.name);
+        // The file may be a Takeout's JSON about photos of an earlier import. It is then not stored: it counts as a
+        // duplicate of the first of these photos, and the others get its details too.
         let mut photos = self
             .pipeline
             .described_photos(source, &file.folder)
             .into_iter();
         let first = photos.next();
-        // The JSON about an album is also kept, for the photos of archives that follow.
+        // The JSON about an album is stored nevertheless, because the photos of later archives need it.
         for (photo, described) in photos.chain(self.pipeline.album_photos(source, &file.folder)) {
             self.send(Outcome::Described(Box::new(KnownFile {
                 folder: String::new(),
@@ -113,34 +123,39 @@ impl Job<'_> {
             self.report(Candidate::Known(Box::new(known)));
             return Ok(());
         }
-        let stays =
+        let stays_in_place =
             |id: Option<&FileHash>| in_place || self.pipeline.duplicates.stays_in_place(source, id);
-        if stays(None) {
-            match Hashed::read(source, self.pipeline.options.keep_max, &self.stop) {
-                Err(error) => return self.not_read(path, error),
-                Ok(hashed) if !stays(Some(&hashed.id)) => {}
-                // A copy that the store has is checked, and repaired if necessary.
+        if stays_in_place(None) {
+            match Hashed::read(
+                source,
+                self.pipeline.options.in_memory_bytes_max,
+                &self.stop,
+            ) {
+                Err(error) => return self.handle_read_error(path, error),
+                Ok(hashed) if !stays_in_place(Some(&hashed.id)) => {}
+                // The store already has a copy, which is verified, and repaired if necessary.
                 Ok(hashed) if self.pipeline.originals.holds(&hashed.id) => {
-                    return self.copy(file, Some(hashed), publisher);
+                    return self.copy_into_store(file, Some(hashed), publisher);
                 }
                 Ok(hashed) => return self.leave_in_place(file, hashed),
             }
         }
-        self.copy(file, None, publisher)
+        self.copy_into_store(file, None, publisher)
     }
 
-    /// `in_place` is the same file, if the import leaves files in place.
-    fn copy(
+    /// Copies a file into the store, unless the store has an intact copy. `in_place` is set if the file also stays in
+    /// place, so that its location is recorded too.
+    fn copy_into_store(
         &self,
-        file: &Wanted<'_>,
+        file: &FileToImport<'_>,
         in_place: Option<Hashed>,
         publisher: &SyncSender<Finished>,
     ) -> Result<(), ImportError> {
         let originals = &self.pipeline.originals;
-        let keep_max = self.pipeline.options.keep_max;
-        let mut staged = match originals.stage_file(file.source, keep_max, &self.stop) {
+        let in_memory_bytes_max = self.pipeline.options.in_memory_bytes_max;
+        let mut staged = match originals.stage_file(file.source, in_memory_bytes_max, &self.stop) {
             Ok(staged) => staged,
-            Err(error) => return self.not_read(&file.path, error),
+            Err(error) => return self.handle_read_error(&file.path, error),
         };
         let id = staged.id;
         let size = staged.size;
@@ -148,6 +163,7 @@ impl Job<'_> {
         let Some(presence) = self.look_up(file, id, size) else {
             return Ok(());
         };
+        // The file was read twice, and may have changed in between.
         let in_place = in_place
             .filter(|hashed| hashed.id == id)
             .map(|hashed| hashed.file);
@@ -161,8 +177,9 @@ impl Job<'_> {
         } else {
             let known = self.read_known(file, id, size, staged.bytes.as_ref(), modified);
             let known = Candidate::Known(Box::new(KnownFile { in_place, ..known }));
-            // An original without a record is stored by the worker that has reserved it.
-            if presence != Presence::Recorded || self.is_whole(id, || staged.held(originals)) {
+            // An original without a record is stored by the worker that has reserved it. A recorded original goes to
+            // the publisher only if its stored copy needs repair.
+            if presence != Presence::Recorded || self.is_intact(id, || staged.held(originals)) {
                 self.report(known);
                 return Ok(());
             }
@@ -174,7 +191,8 @@ impl Job<'_> {
             .map_err(|_| ImportError::Broken)
     }
 
-    fn leave_in_place(&self, file: &Wanted<'_>, hashed: Hashed) -> Result<(), ImportError> {
+    /// Reads a file that stays in its folder, and reports it. Nothing is copied, so the publisher is not involved.
+    fn leave_in_place(&self, file: &FileToImport<'_>, hashed: Hashed) -> Result<(), ImportError> {
         let id = hashed.id;
         let size = hashed.file.state.size;
         let modified = hashed.modified;
@@ -186,7 +204,8 @@ impl Job<'_> {
             let Some(mut prepared) = self.prepare(file, content, id, modified)? else {
                 return Ok(());
             };
-            // Decoders read the file again. Only a file that is still the same makes later ones duplicates.
+            // The decoders have read the file again, and may have seen other bytes than the hash did. The id is
+            // reserved only after this check, because a rejected file must not make later files count as duplicates.
             if !hashed.file.is_unchanged() {
                 self.pipeline.previews.remove(&id)?;
                 self.reject(escaped_path(&file.path), messages::CHANGED.into());
@@ -206,8 +225,9 @@ impl Job<'_> {
         Ok(())
     }
 
-    /// Counts the bytes of a file that was hashed, and asks whether they are new. `None` if the file is left out.
-    fn look_up(&self, file: &Wanted<'_>, id: FileHash, size: u64) -> Option<Presence> {
+    /// Adds the file's size to the progress, and asks whether its bytes are new. Returns `None` if they were purged, in
+    /// which case the file has been reported as left out.
+    fn look_up(&self, file: &FileToImport<'_>, id: FileHash, size: u64) -> Option<Presence> {
         self.bytes.fetch_add(size, Ordering::Relaxed);
         let presence = self.pipeline.duplicates.presence(&id);
         if presence == Presence::Refused {
@@ -217,10 +237,11 @@ impl Job<'_> {
         Some(presence)
     }
 
-    /// Reads a new file completely, and stores its previews. `None` if it is left out.
+    /// Reads a new file completely, and stores its previews. Returns `None` if the library refuses the file, which has
+    /// then been reported.
     fn prepare(
         &self,
-        file: &Wanted<'_>,
+        file: &FileToImport<'_>,
         content: Source,
         id: FileHash,
         modified: Option<SystemTime>,
@@ -232,11 +253,12 @@ impl Job<'_> {
             &id,
             &file.name,
             modified,
-            file.beside.read(),
+            file.describing_files.read(),
             is_compared,
         )?;
         let advice = advice(file.source, &file.name, &file.folder, &metadata);
-        described.hidden |= is_locked(file.source, &file.name, &file.folder);
+        described.hidden |= is_from_locked_folder(file.source, &file.name, &file.folder);
+        // The files of an archive that was in the Locked Folder are hidden too.
         let archive = file
             .path
             .ancestors()
@@ -244,7 +266,10 @@ impl Job<'_> {
         described.hidden |= archive
             .and_then(|archive| archive.parent()?.file_name())
             .is_some_and(|folder| late_json::is_locked_folder(&escaped(folder)));
-        let values = metadata.contents.as_ref().map(|all| all.values.clone());
+        let values = metadata
+            .contents
+            .as_ref()
+            .map(|contents| contents.values.clone());
         let prepared = Prepared {
             path: file.path.clone(),
             name: file.name.clone(),
@@ -254,9 +279,9 @@ impl Job<'_> {
             new: true,
             metadata,
             described,
-            advice: file.beside.advice.clone().or(advice),
+            advice: file.describing_files.advice.clone().or(advice),
             in_place: None,
-            source: self.as_source(file, size, modified, values),
+            source: self.source_file(file, size, modified, values),
         };
         let Some(refusal) = self.pipeline.duplicates.refusal(&prepared) else {
             return Ok(Some(prepared));
@@ -271,10 +296,11 @@ impl Job<'_> {
         Ok(None)
     }
 
-    /// `values` are those of the file together with all its sidecars. `None` for a file from an archive.
-    fn as_source(
+    /// Describes the file and its sidecars as they are now, so that later changes by other programs can be told apart.
+    /// `values` are those of the file combined with all its sidecars. Returns `None` for a file from an archive.
+    fn source_file(
         &self,
-        file: &Wanted<'_>,
+        file: &FileToImport<'_>,
         size: u64,
         modified: Option<SystemTime>,
         values: Option<FileValues>,
@@ -282,24 +308,28 @@ impl Job<'_> {
         if file.source != file.path {
             return None;
         }
-        let with = |xmp: Option<&PathBuf>| {
-            let beside = DescribingFiles {
+        let values_with = |xmp: Option<&PathBuf>| {
+            let describing_files = DescribingFiles {
                 xmp: xmp.cloned(),
                 ..DescribingFiles::default()
             };
             let dates = self.pipeline.dates(&file.name, modified);
-            metadata::values_of(Source::new(file.source, size, None), &dates, beside.read())
+            metadata::values_of(
+                Source::new(file.source, size, None),
+                &dates,
+                describing_files.read(),
+            )
         };
         let values = values.filter(|values| values.has_sidecar);
-        let has_two = file.sidecars.len() > 1;
+        let has_two_sidecars = file.sidecars.len() > 1;
         let mut sidecars = file.sidecars.clone();
         for sidecar in &mut sidecars {
-            let own = if has_two {
-                Some(with(Some(&sidecar.path)))
+            let sidecar_values = if has_two_sidecars {
+                Some(values_with(Some(&sidecar.path)))
             } else {
                 values.clone()
             };
-            sidecar.values = own.filter(|values| values.has_sidecar);
+            sidecar.values = sidecar_values.filter(|values| values.has_sidecar);
         }
         Some(SourceFile {
             path: file.path.clone(),
@@ -307,14 +337,14 @@ impl Job<'_> {
             modified,
             sidecars,
             values,
-            own_values: has_two.then(|| with(None)),
+            own_values: has_two_sidecars.then(|| values_with(None)),
         })
     }
 
-    /// Reads what the sidecars of a known file say.
+    /// Reads the details that the sidecars of a duplicate add.
     fn read_known(
         &self,
-        file: &Wanted<'_>,
+        file: &FileToImport<'_>,
         id: FileHash,
         size: u64,
         bytes: Option<&Bytes>,
@@ -322,35 +352,44 @@ impl Job<'_> {
     ) -> KnownFile {
         let mut described = Described::default();
         let mut values = None;
-        if !file.beside.is_empty() {
+        if !file.describing_files.is_empty() {
             let dates = self.pipeline.dates(&file.name, modified);
             let content = || Source::new(file.source, size, bytes.cloned());
-            let beside = file.beside.read();
-            if beside.xmp.is_some() {
-                values = Some(metadata::values_of(content(), &dates, beside.clone()));
+            let sidecar_details = file.describing_files.read();
+            if sidecar_details.xmp.is_some() {
+                values = Some(metadata::values_of(
+                    content(),
+                    &dates,
+                    sidecar_details.clone(),
+                ));
             }
-            described = metadata::duplicate_details(content(), &dates, beside);
-            described.warnings.extend(file.beside.advice.clone());
+            described = metadata::duplicate_details(content(), &dates, sidecar_details);
+            described
+                .warnings
+                .extend(file.describing_files.advice.clone());
         }
         KnownFile {
-            source: self.as_source(file, size, modified, values),
+            source: self.source_file(file, size, modified, values),
             ..file.as_known(id, described)
         }
     }
 
-    /// Whether the store has an intact copy. Each one is read only once.
-    fn is_whole(&self, id: FileHash, read: impl FnOnce() -> Held) -> bool {
-        if self.whole.lock().contains(&id) {
+    /// Whether the store has an intact copy of `id`. `read` verifies the copy, and is skipped if this import has done
+    /// so successfully before.
+    fn is_intact(&self, id: FileHash, read: impl FnOnce() -> Held) -> bool {
+        if self.intact_originals.lock().contains(&id) {
             return true;
         }
-        let is_whole = read() == Held::Whole;
-        if is_whole {
-            self.whole.lock().insert(id);
+        let is_intact = read() == Held::Whole;
+        if is_intact {
+            self.intact_originals.lock().insert(id);
         }
-        is_whole
+        is_intact
     }
 
-    fn not_read(&self, path: &Path, error: OriginalError) -> Result<(), ImportError> {
+    /// Rejects a file that could not be read. An error of the store itself, such as a full disk, is returned instead,
+    /// and stops the import.
+    fn handle_read_error(&self, path: &Path, error: OriginalError) -> Result<(), ImportError> {
         let reason = match error {
             OriginalError::Cancelled => return Ok(()),
             OriginalError::Read { source, .. } => walk::reason(&source),
