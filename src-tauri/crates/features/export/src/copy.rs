@@ -1,8 +1,13 @@
-//! The one way out of a library. Folders, ZIP files and responses only carry what is made here, by the row of a
-//! [`Purpose`].
+//! Makes the copy of a photo that leaves the library. Folders, ZIP files and HTTP responses only carry what [`make`]
+//! returns, so this is the one place that applies what a [`Purpose`] keeps.
 //!
-//! A video that is rewritten loses its GPS tracks, subtitles, chapters and XMP. Without `clean_videos`, a video that is
-//! sent with its place leaves as its original, unless it names people or somebody has changed its position.
+//! An original contains everything in its file, often including the position of the family's home. If the purpose does
+//! not allow the original, a picture is drawn again as a JPEG, and a video is rewritten into a new container. Other
+//! files cannot be cleaned, so most of them are refused.
+//!
+//! A rewritten video loses its GPS tracks, subtitles, chapters and XMP. Without `clean_videos`, a video that is sent
+//! with its place leaves as its original, unless it names people who are to be left out, or somebody has changed its
+//! position.
 
 use std::fs;
 use std::path::Path;
@@ -32,27 +37,28 @@ use crate::{Exporter, drawing};
 /// Bytes that are read from a file at once.
 const PIECE_BYTES: usize = 256 << 10;
 
-/// Endings of other files that are sent without the place: documents, and Apple's notes about an edit.
-const HARMLESS: [&str; 3] = ["pdf", "txt", "aae"];
+/// The endings of the files other than photos and videos that are sent even if the place or people are to be left out:
+/// documents, and Apple's notes about an edit.
+const HARMLESS_ENDINGS: [&str; 3] = ["pdf", "txt", "aae"];
 
-/// Each copy of a video needs its size on the library's disk, and perhaps a processor.
-static CLEANING: PerProcess<Semaphore> = PerProcess::new(|| Semaphore::new(2));
+/// Limits how many videos are rewritten at once. Each needs its own size on the library's disk, and perhaps a core.
+static VIDEO_SLOTS: PerProcess<Semaphore> = PerProcess::new(|| Semaphore::new(2));
 
 /// A photo in the form in which it leaves.
 pub struct PhotoCopy {
-    /// Its record, with the name, size and media type of the copy.
+    /// The photo's record, changed to have the name, size and media type of the copy.
     pub photo: PhotoFile,
-    /// Its bytes.
+    /// The bytes of the copy.
     pub content: Content,
-    /// What it lacks.
+    /// What the copy lacks compared with the original, such as the further frames of an animation.
     pub(crate) warning: Option<ExportError>,
 }
 
 /// The bytes of a copy.
 pub enum Content {
-    /// Those of the original, which is not read yet.
+    /// The unchanged original, which has not been read yet.
     Original,
-    /// A JPEG.
+    /// A JPEG that was drawn from the original.
     Drawn(Box<Drawn>),
     /// A video in a new container. The file is deleted when this is dropped.
     Video(TempPath),
@@ -63,7 +69,7 @@ pub use drawing::Drawn;
 /// Makes the copy of a photo for a purpose.
 ///
 /// # Errors
-/// The purpose leaves it out, its original cannot be had, or it cannot be drawn or converted.
+/// The purpose does not allow the photo, its original is not available, or it cannot be drawn or converted.
 pub async fn make(
     exporter: &Exporter,
     mut photo: PhotoFile,
@@ -71,6 +77,7 @@ pub async fn make(
 ) -> Result<PhotoCopy> {
     let keeps = purpose.keeps();
     let id = photo.id;
+    // The error is that for an unknown photo, so that a visitor cannot tell that a hidden photo exists.
     if photo.hidden && !keeps.hidden {
         return Err(LibraryError::PhotoUnknown { id });
     }
@@ -88,7 +95,7 @@ pub async fn make(
     } else if photo.is_picture() {
         let drawn = drawing::jpeg(exporter, &photo, purpose).await?;
         warning = drawn.warning(&photo, keeps);
-        retype(
+        describe_copy(
             &mut photo,
             &["jpg", "jpeg"],
             "image/jpeg",
@@ -96,7 +103,7 @@ pub async fn make(
         );
         Content::Drawn(Box::new(drawn))
     } else {
-        Content::Video(video(exporter, &mut photo, keeps).await?)
+        Content::Video(clean_video_copy(exporter, &mut photo, keeps).await?)
     };
     Ok(PhotoCopy {
         photo,
@@ -105,34 +112,41 @@ pub async fn make(
     })
 }
 
+/// Whether the original itself leaves the library. Returns false if a cleaned copy has to be made, and an error if
+/// neither is allowed.
 async fn leaves_as_is(exporter: &Exporter, photo: &PhotoFile, purpose: Purpose) -> Result<bool> {
     let keeps = purpose.keeps();
-    let is_as_released = matches!(purpose, Purpose::Send(chosen) if !chosen.clean_videos);
+    // Without `clean_videos`, videos are treated as in earlier releases, on which scripts may rely.
+    let keeps_legacy_videos = matches!(purpose, Purpose::Send(choices) if !choices.clean_videos);
     Ok(match (keeps.as_is, photo.metadata.kind) {
         (AsIs::All, _) => true,
         (AsIs::Unedited, _) => !photo.is_picture() || photo.adjustments.is_none(),
         (AsIs::Never, Kind::File)
-            if keeps.place && keeps.people || has_ending(&photo.name, &HARMLESS) =>
+            if keeps.place && keeps.people || has_ending(&photo.name, &HARMLESS_ENDINGS) =>
         {
             true
         }
         (AsIs::Never, Kind::File) => return Err(ExportError::UnknownContent.into()),
-        (AsIs::Never, Kind::Video) if is_as_released && keeps.place => {
+        (AsIs::Never, Kind::Video) if keeps_legacy_videos && keeps.place => {
             let id = photo.id;
             let added = exporter.read(move |view| Ok(view.added(&id)?)).await?;
+            // If somebody has corrected or removed the position, the original would reveal the old one.
             let has_other_place =
                 photo.metadata.position.is_some() && photo.metadata.position != photo.position;
             !has_other_place && (keeps.people || added.is_some_and(|file| file.people.is_empty()))
         }
-        (AsIs::Never, Kind::Video) if is_as_released && photo.metadata.position.is_some() => {
+        (AsIs::Never, Kind::Video) if keeps_legacy_videos && photo.metadata.position.is_some() => {
             return Err(ExportError::VideoHasPlace.into());
         }
         (AsIs::Never, Kind::Photo | Kind::Raw | Kind::Video) => false,
     })
 }
 
-/// Makes a record that of the version which a link sends. Returns false if that version cannot be sent as it is: it
-/// has been overwritten in its folder, or is on another device.
+/// Points `photo` at the version of its file that a link may send. That is an earlier version if a change of the file
+/// is held by the gate.
+///
+/// Returns false if no version may be sent as it is, or if that version is not stored here: it has been overwritten in
+/// its folder, or is on another device. The caller then makes a cleaned copy.
 async fn choose_agreed_version(exporter: &Exporter, photo: &mut PhotoFile) -> Result<bool> {
     let shown = photo.clone();
     let read = move |view: &View| {
@@ -150,8 +164,14 @@ async fn choose_agreed_version(exporter: &Exporter, photo: &mut PhotoFile) -> Re
     }
 }
 
-async fn video(exporter: &Exporter, photo: &mut PhotoFile, keeps: Keeps) -> Result<TempPath> {
-    let _turn = CLEANING.acquire().await;
+/// Rewrites a video into a temporary file without its metadata, and updates `photo` to describe that file. The copy
+/// keeps the date, and the position if `keeps` allows it.
+async fn clean_video_copy(
+    exporter: &Exporter,
+    photo: &mut PhotoFile,
+    keeps: Keeps,
+) -> Result<TempPath> {
+    let _slot = VIDEO_SLOTS.acquire().await;
     exporter.files.fetch_original(photo).await?;
     let scratch = exporter.layout().scratch();
     let size = photo.size;
@@ -187,11 +207,12 @@ async fn video(exporter: &Exporter, photo: &mut PhotoFile, keeps: Keeps) -> Resu
     } else {
         "video/mp4"
     };
-    retype(photo, &["mp4", "m4v", "mov"], mime, size);
+    describe_copy(photo, &["mp4", "m4v", "mov"], mime, size);
     Ok(file)
 }
 
-/// Visitors can ask for many copies at once, and must not fill the disk with them.
+/// Creates a temporary file, if the disk has room for `size` bytes and its reserve. Visitors can ask for many copies at
+/// once, and must not fill the disk with them.
 fn scratch_file(folder: &Path, size: u64) -> Result<TempPath> {
     fs::create_dir_all(folder).doing("create", folder)?;
     if fs4::available_space(folder).doing("measure", folder)? < size.saturating_add(FREE_BYTES_MIN)
@@ -205,12 +226,14 @@ fn scratch_file(folder: &Path, size: u64) -> Result<TempPath> {
         .into_temp_path())
 }
 
-/// The name of a photo for a purpose. A neutral one is the day and the beginning of the id: `2019-07-14-3fa85f64.jpg`.
+/// The file name of a photo for a purpose. Visitors must not see the family's file names, so they get a neutral name
+/// from the day and the start of the id: `2019-07-14-3fa85f64.jpg`.
 pub fn name(photo: &PhotoFile, purpose: Purpose) -> String {
     if purpose.keeps().name {
         return photo.name.clone();
     }
     let day = taken(photo).map(|at| format!("{:.10}-", at.known_part()));
+    // Only a known ending is kept, because any other text after a dot is still a piece of the private name.
     let ending = PICTURES
         .iter()
         .chain(&MOVIES)
@@ -226,15 +249,15 @@ pub fn name(photo: &PhotoFile, purpose: Purpose) -> String {
 }
 
 fn has_ending(name: &str, endings: &[&str]) -> bool {
-    name.rsplit_once('.').is_some_and(|(_, own)| {
+    name.rsplit_once('.').is_some_and(|(_, actual)| {
         endings
             .iter()
-            .any(|ending| own.eq_ignore_ascii_case(ending))
+            .any(|ending| actual.eq_ignore_ascii_case(ending))
     })
 }
 
-/// Makes a record describe its copy. The name gets the first ending, unless it has one of them.
-fn retype(photo: &mut PhotoFile, endings: &[&str], mime: &str, size: u64) {
+/// Updates a record to describe its copy. The name gets the first of the `endings`, unless it has one of them.
+fn describe_copy(photo: &mut PhotoFile, endings: &[&str], mime: &str, size: u64) {
     if !has_ending(&photo.name, endings) {
         let stem = photo
             .name
@@ -247,7 +270,7 @@ fn retype(photo: &mut PhotoFile, endings: &[&str], mime: &str, size: u64) {
 }
 
 impl PhotoCopy {
-    /// Its bytes, piece by piece. An original is downloaded if it is not here.
+    /// The bytes of the copy as a stream. An original is downloaded if this device does not have it.
     ///
     /// # Errors
     /// The file cannot be read.
@@ -272,8 +295,9 @@ impl PhotoCopy {
             .boxed())
     }
 
-    /// The original with its details in it. `None` if its format has no place for them.
-    pub(crate) async fn embedding(
+    /// The bytes of the original with `details` embedded. Returns `None` if the file is too large for that, or if its
+    /// format cannot hold them.
+    pub(crate) async fn with_embedded_details(
         &self,
         exporter: &Exporter,
         details: Details,
@@ -307,14 +331,14 @@ impl PhotoCopy {
             .await
     }
 
-    /// Whether the time of its file is all that is known about its date.
+    /// Whether only the file's modification time can carry the photo's date. An export then has to set that time.
     pub(crate) fn is_dated_by_file(&self) -> bool {
         taken(&self.photo).is_none()
             && (self.photo.metadata.taken.source == TakenSource::FileTime
                 || matches!(self.content, Content::Video(_)))
     }
 
-    /// Its date as the time of a file. A time without an offset is in the household's zone.
+    /// The photo's date as a modification time for its file. A date without an offset is in the household's time zone.
     pub(crate) fn file_time(&self, exporter: &Exporter) -> jiff::Timestamp {
         let at = self.photo.taken_at;
         let moment = jiff::Timestamp::from_millisecond(at.unix_ms()).unwrap_or_default();

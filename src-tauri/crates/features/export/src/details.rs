@@ -1,15 +1,16 @@
-//! Writes a photo's current metadata as XMP, for programs that read it beside the original or in it.
+//! Collects a photo's current details from the catalogue and writes them as XMP, which other programs read from a
+//! sidecar or from inside the file. Exports, updated folders and the API's route for a sidecar use it.
 //!
-//! The sidecar that was imported with the photo is the start, so that it keeps everything that
-//! Kinfolio does not know.
+//! The new XMP starts from the sidecar that was imported with the photo, and only what has changed since is replaced.
+//! So titles, colour labels, develop settings, face regions and everything that Kinfolio does not know stay. A damaged
+//! sidecar is exported as it came, with the ending `.damaged`. Each face that somebody has named gets a region, and
+//! people are also tags below `People`, where digiKam reads them.
 //!
-//! Titles, colour labels, develop settings and face regions stay, and only what has changed since is replaced. A
-//! damaged sidecar is exported as it came, with the ending `.damaged`. Each face that somebody has named gets a region,
-//! and people are also tags below `People`, where digiKam reads them. Tags, people, ratings and places that people have
-//! removed are noted, so that they do not return from the original when the export is imported.
+//! The XMP also lists the tags, people, ratings and places that people have removed. The original still contains them,
+//! so a removed tag would otherwise return when the export is imported into another library.
 //!
 //! Details are embedded in files of up to 256 MB, whose pixels stay the same. When EXIF and IPTC are corrected, a
-//! changed position removes the names of places. A file in which that is not possible is listed.
+//! changed position removes the names of places. If a file cannot be corrected, the export warns about it.
 
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -35,19 +36,19 @@ use crate::purpose::Keeps;
 /// What an export writes about one photo.
 #[derive(Clone, Debug)]
 pub(crate) struct Details {
-    /// Its current details.
+    /// The details as they are in the library now.
     pub(crate) now: CurrentDetails,
-    /// The sidecar that was imported with it.
+    /// The sidecar that was imported with the photo.
     pub(crate) sidecar: Option<Vec<u8>>,
-    /// Whether its files had another caption.
+    /// Whether the photo's files or sidecars had a caption that differs from the current one.
     is_caption_replaced: bool,
 }
 
 /// The new sidecar of a photo.
 pub(crate) struct NewSidecar {
     pub(crate) text: String,
-    /// Whether the imported one was damaged, so that nothing of it is in the new one.
-    pub(crate) is_without_imported: bool,
+    /// Whether the imported sidecar was damaged, so that nothing of it is in the new sidecar.
+    pub(crate) was_imported_damaged: bool,
 }
 
 /// An XMP packet with a photo's tags, albums, people, caption, rating, place, time and fields, and
@@ -62,7 +63,7 @@ pub async fn xmp(exporter: &Exporter, id: FileHash) -> Result<String> {
 
 type Albums = Arc<BTreeMap<String, Album>>;
 
-/// The settings of all albums, because each photo of an export needs them.
+/// The settings of all albums, cached until the catalogue changes, because each photo of an export needs them.
 #[derive(Debug, Default)]
 pub(crate) struct AlbumCache(Mutex<(Option<Revision>, Albums)>);
 
@@ -77,37 +78,48 @@ impl AlbumCache {
 }
 
 impl Details {
-    /// Those of a photo's original.
+    /// The details that go with a photo's original.
     pub(crate) async fn read(exporter: &Exporter, photo: &PhotoFile) -> Result<Self> {
-        let here = exporter.clone();
+        let owned_exporter = exporter.clone();
         let photo = photo.clone();
         let read = move |view: &View| {
             let past = Past::of(view, &photo.id)?;
             let mut now = current(&photo, &past);
             now.faces = regions(view, &photo)?;
-            now.facts.album_places =
-                album_places(&photo, &here.state.albums.of(&here.projection().view())?);
+            now.facts.album_places = album_memberships(
+                &photo,
+                &owned_exporter
+                    .state
+                    .albums
+                    .of(&owned_exporter.projection().view())?,
+            );
             Ok(Self {
                 now,
                 sidecar: past.sidecar().and_then(packed::unpack),
                 is_caption_replaced: past
                     .said_by_files()
-                    .flat_map(|by| &by.caption)
+                    .flat_map(|change| &change.caption)
                     .any(|old| *old != photo.caption),
             })
         };
         exporter.read(read).await
     }
 
-    /// Those of its drawn copy, which is upright and has the adjustments in its pixels.
+    /// Adapts the details to a drawn copy, which is upright and has the adjustments in its pixels. Removes everything
+    /// that `keeps` does not allow.
     pub(crate) fn of_drawn(mut self, photo: &PhotoFile, keeps: Keeps) -> Self {
         if !keeps.details {
-            let all = self.now.facts;
+            // Start from nothing and copy what is allowed, so that a new kind of detail is left out by default.
+            let all_facts = self.now.facts;
             let facts = Described {
-                taken: all.taken,
-                caption: all.caption,
-                position: all.position.filter(|_| keeps.place),
-                people: if keeps.people { all.people } else { Vec::new() },
+                taken: all_facts.taken,
+                caption: all_facts.caption,
+                position: all_facts.position.filter(|_| keeps.place),
+                people: if keeps.people {
+                    all_facts.people
+                } else {
+                    Vec::new()
+                },
                 ..Described::default()
             };
             return Self {
@@ -119,12 +131,19 @@ impl Details {
                 is_caption_replaced: false,
             };
         }
+        debug_assert!(
+            keeps.place && keeps.people,
+            "details include the place and people"
+        );
         let now = &mut self.now;
         let file = &photo.metadata;
+        // Another program would otherwise crop the copy a second time.
         now.facts.adjustments = None;
         now.drops_place_names =
             now.removed.position || now.is_position_corrected && file.position.is_some();
         now.drops_other_dates = now.is_date_corrected;
+        // Add the regions that only the imported sidecar has, for the people who are still on the photo. Then move all
+        // regions to where the faces are in the copy.
         let mut faces = std::mem::take(&mut now.faces.faces);
         for (name, area) in face_regions(self.sidecar.as_deref().unwrap_or_default()) {
             let renamed = now.renamed_people.iter().find(|(old, _)| *old == name);
@@ -151,13 +170,14 @@ impl Details {
             || self.is_caption_replaced
     }
 
+    /// Builds the XMP. Its checksum lets a later export see whether anybody has changed the file.
     pub(crate) fn sidecar(&self) -> NewSidecar {
         let merged = self
             .sidecar
             .as_deref()
             .map(|sidecar| merged_sidecar(sidecar, &self.now));
         NewSidecar {
-            is_without_imported: matches!(merged, Some(Err(_))),
+            was_imported_damaged: matches!(merged, Some(Err(_))),
             text: checksum::with_checksum(
                 merged
                     .and_then(Result::ok)
@@ -167,14 +187,16 @@ impl Details {
     }
 }
 
+/// The named faces of a photo, in the coordinates of the stored pixels, before any rotation by EXIF.
 fn regions(view: &View, photo: &PhotoFile) -> Result<FaceRegions> {
     let file = &photo.metadata;
     let mut named = named_areas(&view.people_in(&photo.id)?);
     // The faces of a video are from several frames, and their rectangles mean nothing to other programs.
     named.retain(|_| file.kind != kinfolio_catalog::Kind::Video);
-    let is_turned = (5..=8).contains(&file.orientation);
+    // The EXIF orientations 5 to 8 swap width and height.
+    let is_sideways = (5..=8).contains(&file.orientation);
     Ok(FaceRegions {
-        pixels: if is_turned {
+        pixels: if is_sideways {
             (file.height, file.width)
         } else {
             (file.width, file.height)
@@ -186,8 +208,10 @@ fn regions(view: &View, photo: &PhotoFile) -> Result<FaceRegions> {
     })
 }
 
-fn album_places(photo: &PhotoFile, albums: &Albums) -> Vec<AlbumMembership> {
-    let places = photo.albums.iter().filter_map(|name| {
+/// The settings of the photo's albums that a name alone does not carry: order, folder and cover. Albums with only
+/// default settings are left out.
+fn album_memberships(photo: &PhotoFile, albums: &Albums) -> Vec<AlbumMembership> {
+    let memberships = photo.albums.iter().filter_map(|name| {
         let album = albums.get(name)?;
         let cover = album.cover == Some(photo.id);
         (cover || album.order != AlbumOrder::default() || album.folder.is_some()).then(|| {
@@ -200,7 +224,7 @@ fn album_places(photo: &PhotoFile, albums: &Albums) -> Vec<AlbumMembership> {
             }
         })
     });
-    places.collect()
+    memberships.collect()
 }
 
 /// When a photo was taken. `None` if only the time of a change to its file is known.
@@ -213,6 +237,8 @@ pub(crate) fn taken(photo: &PhotoFile) -> Option<WallTime> {
     (photo.taken_by_hand || !is_of_file || photo.taken_at != read.at).then_some(photo.taken_at)
 }
 
+/// Converts a photo's record to the input of the XMP writer. `past` tells what its files said, and so what people have
+/// renamed or removed since.
 fn current(photo: &PhotoFile, past: &Past) -> CurrentDetails {
     let metadata = &photo.metadata;
     let facts = Described {
@@ -234,13 +260,14 @@ fn current(photo: &PhotoFile, past: &Past) -> CurrentDetails {
             at,
             source: TakenSource::Xmp,
         }),
-        // Also after a reset, because the original itself may have some.
-        adjustments: (!photo.adjustments.is_none() || past.said(|by| by.adjustments.is_some()))
-            .then_some(photo.adjustments),
+        // Empty adjustments are written too after a reset, because the original itself may still have some.
+        adjustments: (!photo.adjustments.is_none()
+            || past.said(|change| change.adjustments.is_some()))
+        .then_some(photo.adjustments),
         fields: photo.fields.clone(),
         ..Described::default()
     };
-    let people = past.said_by_files().flat_map(|by| &by.add_people);
+    let people = past.said_by_files().flat_map(|change| &change.add_people);
     let renamed = people.filter(|name| !photo.people.contains(name));
     let renamed = renamed.filter_map(|name| {
         let now = past.label_now(LabelKind::People, name)?;
@@ -258,51 +285,51 @@ fn current(photo: &PhotoFile, past: &Past) -> CurrentDetails {
     }
 }
 
-/// What people removed of the details from files.
+/// The details that the photo's files or sidecars have, but that people have removed since.
 fn removed(photo: &PhotoFile, past: &Past) -> Removed {
-    let labels = |list: LabelKind, has: &[String]| {
-        let mut gone: Vec<String> = Vec::new();
-        for label in past.said_by_files().flat_map(|by| by.adds(list)) {
-            if !has.contains(label) && !gone.contains(label) {
-                gone.push(label.clone());
+    let labels = |list: LabelKind, current_labels: &[String]| {
+        let mut removed_labels: Vec<String> = Vec::new();
+        for label in past.said_by_files().flat_map(|change| change.adds(list)) {
+            if !current_labels.contains(label) && !removed_labels.contains(label) {
+                removed_labels.push(label.clone());
             }
         }
-        gone
+        removed_labels
     };
-    let had = |so: fn(&PhotoChange) -> bool| past.said_by_files().any(so);
-    let fields = past.said_by_files().flat_map(|by| by.fields.keys());
+    let had = |has_value: fn(&PhotoChange) -> bool| past.said_by_files().any(has_value);
+    let fields = past.said_by_files().flat_map(|change| change.fields.keys());
     let fields = fields.filter(|name| !photo.fields.iter().any(|field| field.0 == **name));
     Removed {
         tags: labels(LabelKind::Tags, &photo.tags),
         albums: labels(LabelKind::Albums, &photo.albums),
         people: labels(LabelKind::People, &photo.people),
         fields: fields.cloned().collect(),
-        caption: photo.caption.is_empty() && had(|by| by.caption.is_some()),
+        caption: photo.caption.is_empty() && had(|change| change.caption.is_some()),
         title: photo.title.is_empty()
-            && (!photo.metadata.title.is_empty() || had(|by| by.title.is_some())),
-        rating: photo.rating == 0 && had(|by| by.rating.is_some()),
-        favorite: !photo.favorite && had(|by| by.favorite.is_some()),
+            && (!photo.metadata.title.is_empty() || had(|change| change.title.is_some())),
+        rating: photo.rating == 0 && had(|change| change.rating.is_some()),
+        favorite: !photo.favorite && had(|change| change.favorite.is_some()),
         position: photo.position.is_none()
-            && (had(|by| by.position.is_some())
+            && (had(|change| change.position.is_some())
                 || photo.position_by_hand && !photo.metadata.typed_place.is_empty()),
     }
 }
 
-/// The path of an original's sidecar.
-pub(crate) fn beside(original: &Path) -> PathBuf {
+/// The path of an original's sidecar: `a.jpg.xmp` for `a.jpg`.
+pub(crate) fn sidecar_path(original: &Path) -> PathBuf {
     with_ending(original, ".xmp")
 }
 
-/// The path with a further ending.
+/// Appends `ending` to a path, and keeps its extension.
 pub(crate) fn with_ending(path: &Path, ending: &str) -> PathBuf {
     let mut path = path.as_os_str().to_owned();
     path.push(ending);
     path.into()
 }
 
-/// Whether there is a sidecar that another program has written or changed. A file that cannot be
-/// read also counts as one.
-pub(crate) fn is_another_programs(path: &Path) -> bool {
+/// Whether there is a sidecar at `path` that another program has written or changed, so that it must not be
+/// overwritten. A file that cannot be read also counts as such a sidecar.
+pub(crate) fn is_foreign_sidecar(path: &Path) -> bool {
     let mut text = Vec::new();
     let read = File::open(path)
         .and_then(|file| file.take(SIDECAR_BYTES_MAX as u64).read_to_end(&mut text));

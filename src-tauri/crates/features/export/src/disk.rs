@@ -1,4 +1,5 @@
-//! The disk of an export: whether it is still there, and what it cannot store.
+//! Helpers for the disk that an export writes to, which is often a USB stick: noticing that it was unplugged, and
+//! coping with what FAT and exFAT cannot store.
 
 use std::fs::{File, FileTimes};
 use std::io;
@@ -8,7 +9,7 @@ use kinfolio_core::error::{IoContext, LibraryError, Result};
 
 use crate::error::ExportError;
 
-/// The number of the disk that a folder is on.
+/// The system's id of the disk that a folder is on. Fails if the path is no folder.
 pub(crate) fn device_of(folder: &Path) -> Result<u64> {
     let found = kinfolio_common::platform::file_id_at(folder);
     let found = found.doing("open", folder)?;
@@ -20,8 +21,8 @@ pub(crate) fn device_of(folder: &Path) -> Result<u64> {
     }
 }
 
-/// Checks that the folder is still on its disk. If the disk was removed, an empty folder or none
-/// remains, and the files would go to another disk.
+/// Checks that `folder` is still on the disk `device`. An unplugged disk can leave an empty folder at its mount point,
+/// and the remaining photos would silently go to the PC's own disk.
 pub(crate) fn expect_disk(folder: &Path, device: u64) -> Result<()> {
     if device_of(folder)? == device {
         return Ok(());
@@ -30,6 +31,7 @@ pub(crate) fn expect_disk(folder: &Path, device: u64) -> Result<()> {
     Err(ExportError::OtherDisk { path }.into())
 }
 
+/// Converts an error from writing `path`. A file above FAT's limit of 4 GB gets an explanation of its own.
 pub(crate) fn write_error(path: &Path, source: io::Error) -> LibraryError {
     match source.kind() {
         io::ErrorKind::FileTooLarge => ExportError::TooLargeForDisk.into(),
@@ -37,9 +39,10 @@ pub(crate) fn write_error(path: &Path, source: io::Error) -> LibraryError {
     }
 }
 
-/// Sets when a file was last changed. Returns whether the disk has stored that: FAT silently takes its earliest time.
+/// Sets a file's modification time, and returns whether the disk has stored it. The time is read back, because FAT
+/// silently replaces a date before 1980.
 pub(crate) fn set_time(path: &Path, time: jiff::Timestamp) -> bool {
-    // Some drivers for exFAT ignore one time without the other.
+    // Some drivers for exFAT ignore the modification time unless the access time is set too.
     let times = FileTimes::new()
         .set_accessed(time.into())
         .set_modified(time.into());
@@ -49,5 +52,6 @@ pub(crate) fn set_time(path: &Path, time: jiff::Timestamp) -> bool {
         .and_then(|file| file.set_times(times));
     let stored = path.metadata().and_then(|file| file.modified()).ok();
     let stored = stored.and_then(|stored| jiff::Timestamp::try_from(stored).ok());
+    // FAT stores times in steps of two seconds.
     stored.is_some_and(|stored| stored.as_second().abs_diff(time.as_second()) <= 2)
 }

@@ -1,4 +1,5 @@
-//! Draws JPEG copies of photos from their originals.
+//! Draws JPEG copies of photos from their originals, with crops and other adjustments applied. `copy.rs` uses [`jpeg`]
+//! when the original must not leave the library or is edited. The viewer uses [`whole`] for large pictures.
 //!
 //! A photo that needs more than 768 MiB to decode is listed as failed, and is not reduced. A raw file whose JPEG is
 //! smaller than its sensor gets a warning, and so does an animation, of which only the first frame is drawn.
@@ -24,45 +25,47 @@ use crate::purpose::{Keeps, Purpose};
 /// The JPEG quality of copies.
 const QUALITY: u8 = 90;
 
-/// Each drawing needs a processor, and memory for several copies of a whole photo.
-static DRAWING: PerProcess<Semaphore> = PerProcess::new(|| Semaphore::new(2));
+/// Limits how many photos are drawn at once. Each needs a core, and memory for several copies of all its pixels.
+static DRAWING_SLOTS: PerProcess<Semaphore> = PerProcess::new(|| Semaphore::new(2));
 
-/// A picture as it is shown.
+/// A JPEG copy of a photo as the app shows it.
 pub struct Drawn {
     /// The JPEG.
     pub bytes: Bytes,
-    /// What a sidecar beside it says.
+    /// The details for a sidecar beside the copy.
     pub(crate) details: Details,
-    /// Whether all of that is in the JPEG too.
+    /// Whether all of `details` could be embedded in the JPEG. If not, an export writes a sidecar.
     pub(crate) has_details: bool,
     /// Whether the original has further frames or pages.
-    has_more: bool,
+    has_more_frames: bool,
 }
 
 impl Drawn {
-    /// A raw file is drawn from the JPEG in it, which some cameras keep small. All leave out the sensor's margin.
+    /// What the copy lacks: pixels, because a raw file is drawn from the JPEG inside it, which some cameras keep small,
+    /// or the further frames of the original.
     pub(crate) fn warning(&self, photo: &PhotoFile, keeps: Keeps) -> Option<ExportError> {
         let (width, height) = self.details.now.faces.pixels;
-        let full = photo
+        let full_edge = photo
             .adjustments
             .size((photo.metadata.width, photo.metadata.height));
-        // The record of a Fujifilm file has only the size of its JPEG.
-        let full = if photo.metadata.mime.contains("fuji") {
+        // The record of a Fujifilm file has only the size of its JPEG, so the size of the sensor is unknown.
+        let full_edge = if photo.metadata.mime.contains("fuji") {
             u32::MAX
         } else {
-            full.0.max(full.1)
+            full_edge.0.max(full_edge.1)
         };
-        let wanted = full.min(keeps.edge.unwrap_or(u32::MAX));
+        let wanted = full_edge.min(keeps.edge.unwrap_or(u32::MAX));
+        // A twentieth less is normal, because the JPEG of every camera leaves out the sensor's margin.
         let is_smaller =
             photo.metadata.kind == Kind::Raw && width.max(height) < wanted - wanted / 20;
         is_smaller
             .then_some(ExportError::Smaller { width, height })
-            .or(self.has_more.then_some(ExportError::FirstFrame))
+            .or(self.has_more_frames.then_some(ExportError::FirstFrame))
     }
 }
 
-/// A photo as an upright JPEG without metadata, for a screen that needs `edge` pixels, or else for zooming. Very large
-/// photos are reduced.
+/// Draws a photo as an upright JPEG without metadata, for a screen that needs `edge` pixels, or for zooming if `edge`
+/// is `None`. Very large photos are reduced.
 ///
 /// # Errors
 /// [`LibraryError::NoPreview`] for files that cannot be displayed; [`LibraryError::OriginalMissing`].
@@ -74,27 +77,27 @@ pub async fn whole(
 ) -> Result<Bytes> {
     let id = photo.id;
     let orientation = photo.metadata.orientation;
-    draw(exporter, photo, move |here| {
-        let drawn = here.stores().previews.whole(
+    draw(exporter, photo, move |exporter| {
+        let drawn = exporter.stores().previews.whole(
             &id,
-            &here.stores().originals,
+            &exporter.stores().originals,
             orientation,
             adjustments,
             edge,
         );
-        drawn.map_err(|error| preview_error(here.layout().root(), error))
+        drawn.map_err(|error| preview_error(exporter.layout().root(), error))
     })
     .await
 }
 
-/// Draws a picture. It has no metadata of the original but those that the purpose keeps.
+/// Draws the copy of a picture for a purpose. It has only the metadata that the purpose keeps.
 pub(crate) async fn jpeg(
     exporter: &Exporter,
     photo: &PhotoFile,
     purpose: Purpose,
 ) -> Result<Drawn> {
     let keeps = purpose.keeps();
-    let how = Rendering {
+    let rendering = Rendering {
         orientation: photo.metadata.orientation,
         adjustments: photo.adjustments,
         size: keeps.edge.map_or(Size::Full, Size::Edge),
@@ -104,16 +107,19 @@ pub(crate) async fn jpeg(
     let id = photo.id;
     let file = photo.metadata.clone();
     let taken = taken(photo);
-    let copy = move |here: &Exporter| {
-        let drawn = here
+    let copy = move |exporter: &Exporter| {
+        let drawn = exporter
             .stores()
             .previews
-            .render(&id, &here.stores().originals, how);
-        let drawn = drawn.map_err(|error| match preview_error(here.layout().root(), error) {
-            LibraryError::NoPreview { reason, .. } => ExportError::NotDrawn(reason).into(),
-            error => error,
-        })?;
-        let path = here.stores().originals.path(&id);
+            .render(&id, &exporter.stores().originals, rendering);
+        let drawn =
+            drawn.map_err(
+                |error| match preview_error(exporter.layout().root(), error) {
+                    LibraryError::NoPreview { reason, .. } => ExportError::NotDrawn(reason).into(),
+                    error => error,
+                },
+            )?;
+        let path = exporter.stores().originals.path(&id);
         if keeps.details {
             let original = std::fs::read(&path).doing("read", &path)?;
             details.sidecar = Some(for_drawn_copy(&original, details.sidecar.as_deref()));
@@ -122,21 +128,26 @@ pub(crate) async fn jpeg(
         details.now.faces.pixels = (width as u32, height as u32);
         details.now.copy_kind = purpose.drawn_kind();
         let drawn = exif::with_exif(&drawn, &file, taken, details.now.facts.position);
-        let with = |sidecar| embed::with_details(&drawn, &id, sidecar, &details.now);
-        let complete = with(details.sidecar.as_deref());
+        let embed_with = |sidecar| embed::with_details(&drawn, &id, sidecar, &details.now);
+        let complete = embed_with(details.sidecar.as_deref());
         let has_details = complete.is_some();
-        let bytes = complete.or_else(|| with(None)).unwrap_or(drawn).into();
+        // If the details cannot be embedded together with the imported sidecar, try without it, and at last without
+        // XMP.
+        let bytes = complete
+            .or_else(|| embed_with(None))
+            .unwrap_or(drawn)
+            .into();
         Ok(Drawn {
             bytes,
             details,
             has_details,
-            has_more: frames::may_have_several(&path, &file.mime),
+            has_more_frames: frames::may_have_several(&path, &file.mime),
         })
     };
     draw(exporter, photo, copy).await
 }
 
-/// Runs work that reads the original, which is downloaded if it is not here.
+/// Runs `work` on a blocking thread once a slot is free. First downloads the original if this device does not have it.
 async fn draw<T: Send + 'static>(
     exporter: &Exporter,
     photo: &PhotoFile,
@@ -146,12 +157,12 @@ async fn draw<T: Send + 'static>(
         return Err(LibraryError::Purged { id: photo.id });
     }
     exporter.files.fetch_original(photo).await?;
-    let here = exporter.clone();
-    let turn = DRAWING.acquire().await;
+    let exporter_for_thread = exporter.clone();
+    let slot = DRAWING_SLOTS.acquire().await;
     let drawing = move || {
-        // The caller may be gone before this ends.
-        let _turn = turn;
-        work(&here)
+        // The closure holds the slot, because the caller may be cancelled while the thread is still drawing.
+        let _slot = slot;
+        work(&exporter_for_thread)
     };
     exporter.tasks().blocking(drawing).await
 }

@@ -1,4 +1,5 @@
-//! Why an export cannot start, why a photo cannot be exported, and what its copy lacks.
+//! The errors of exports: why an export cannot start, and why a photo cannot be exported. The variants that are marked
+//! as warnings describe a copy that was written, but not quite as asked for.
 
 use std::io;
 use std::path::PathBuf;
@@ -16,7 +17,7 @@ pub enum ExportError {
     /// A folder that is kept up to date is not there, or has lost its list of files.
     #[error("{}", FOLDER_MISSING.with("path", .0.display()))]
     FolderMissing(PathBuf),
-    /// Something in such a folder has to stay as it is, for this reason.
+    /// A folder that is kept up to date, or a file in it, was not touched, for this reason.
     #[error("{}", .1.with("path", .0.display()))]
     LeftAlone(PathBuf, MessageText),
     /// No export has this id.
@@ -45,11 +46,13 @@ pub enum ExportError {
     #[error(
         "this video contains its place: add --clean-videos to remove it, or export it with the place"
     )]
+    /// A video contains its position, the copy must not, and the caller has not allowed rewriting videos.
     VideoHasPlace,
     /// Nothing can be removed from a video.
     #[error(
         "this video may contain its place, and ffmpeg is needed to remove it: install ffmpeg, or export the original"
     )]
+    /// A video has to be rewritten to remove its metadata, and ffmpeg is not installed.
     NoFfmpeg,
     /// ffmpeg has failed, for this reason.
     #[error(
@@ -63,13 +66,15 @@ pub enum ExportError {
     #[error(
         "this file is not a photo or a video, and may contain a place or names: export the original if you need it"
     )]
+    /// A file is no photo or video, so Kinfolio cannot remove a place or names from it.
     UnknownContent,
     /// The file system takes no file of this size.
     #[error(
         "this file is too large for the disk, as files above 4 GB are for FAT: use a disk with exFAT or NTFS"
     )]
+    /// The target's file system cannot store a file of this size.
     TooLargeForDisk,
-    /// The right to a download has ended.
+    /// The token or link of a download was revoked or has expired while it ran.
     #[error("your access ended during the download: ask the person who shared the photos")]
     AccessEnded,
     /// A warning: a copy has fewer pixels than were asked for.
@@ -82,7 +87,7 @@ pub enum ExportError {
         /// Its height.
         height: u32,
     },
-    /// A warning: a JPEG cannot move.
+    /// A warning: the original is animated or has several pages, and the JPEG copy has only the first.
     #[error("the copy has only the first frame or page: use the original for the others")]
     FirstFrame,
     /// A warning: a copy for other people shows what was cropped from another file.
@@ -97,11 +102,13 @@ pub enum ExportError {
     #[error(
         "another version of it was exported, because the one that is shown cannot be read: connect its disk or start its PC, and export again"
     )]
+    /// A warning: the version that is shown is lost or out of reach, so another version was exported.
     OtherVersion,
     /// A warning: a sidecar was not written.
     #[error(
         "its XMP file was changed or is from another program, and stays: delete it to get a new one"
     )]
+    /// A warning: a sidecar was not written, because another program has written or changed the file at its path.
     SidecarLeft,
     /// A warning: a copy got this name instead of its own.
     #[error(
@@ -117,6 +124,7 @@ pub enum ExportError {
     #[error(
         "the corrected date, place or caption is only in the XMP file beside it: use Share or --jpeg for other people"
     )]
+    /// A warning: the EXIF of a copy could not be corrected, and still has the old date, place or caption.
     ExifNotUpdated,
     /// The template for the paths is not valid.
     #[error("the template is not valid: {0}")]

@@ -1,5 +1,10 @@
-//! What an earlier export has left in a folder. Only Kinfolio's own unchanged copies are ever replaced. A file with the
-//! bytes of an original is not, because it may be somebody's backup.
+//! Decides whether an export may write to a path at which a file already exists. `run.rs` asks for each path, and tries
+//! the next number if the answer is no.
+//!
+//! Only Kinfolio's own unchanged copies are ever replaced. Each drawn copy, and each original with embedded details,
+//! has a mark in its XMP that tells which photo it is of, what kind of copy it is, and whether it was changed since. A
+//! JPEG that somebody has retouched in the target folder therefore stays. So does a file with the bytes of an original,
+//! because it may be somebody's backup.
 
 use std::fs::{self, File};
 use std::io::Read;
@@ -15,10 +20,13 @@ use crate::Request;
 use crate::copy::{Content, PhotoCopy};
 use crate::purpose::Purpose;
 
-/// Words in the mark of an original with details in it. Those of versions before bbfd3aa have no mark.
+/// A word in the mark of an original with embedded details: it was written for [`Purpose::Export`], so a drawn copy
+/// replaces it once the photo is edited. Copies from releases before bbfd3aa have no mark.
 const SHOWN: &str = "shown";
+/// A word in the same mark: the EXIF and IPTC of the copy were corrected too.
 const CORRECTED: &str = "corrected";
 
+/// The mark for an original with embedded details. [`Purpose::drawn_kind`] is the mark for a drawn copy.
 pub(crate) fn embedded_kind(purpose: Purpose, is_corrected: bool) -> String {
     let words = [
         (purpose == Purpose::Export).then_some(SHOWN),
@@ -27,22 +35,24 @@ pub(crate) fn embedded_kind(purpose: Purpose, is_corrected: bool) -> String {
     words.into_iter().flatten().collect::<Vec<_>>().join(" ")
 }
 
-/// What is at the path of a copy.
+/// What is at the path of a copy, in the cases in which the export may use that path.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Existing {
+    /// The path is free.
     Nothing,
-    /// The same bytes.
+    /// A file with the same bytes as the copy, so nothing has to be written.
     Same,
-    /// The original with details in it, which are written again.
+    /// The original with details that an earlier export has embedded. It is written again with the current details.
     Embedded,
-    /// The same with corrected EXIF. It stays corrected, so that a removed place does not return.
+    /// Like `Embedded`, with corrected EXIF. It is corrected again, so that a removed place does not return.
     Corrected,
-    /// A copy from before a change of the photo.
+    /// An unchanged copy from an earlier export of the photo, which is replaced.
     Outdated,
 }
 
-/// `None` if something is there that must stay.
-pub(crate) fn at(path: &Path, copy: &PhotoCopy, request: &Request) -> Option<Existing> {
+/// What is at `path`, compared with `copy`. Returns `None` if the path has a file that must stay, or that cannot be
+/// read.
+pub(crate) fn classify(path: &Path, copy: &PhotoCopy, request: &Request) -> Option<Existing> {
     if path.symlink_metadata().is_err() {
         return Some(Existing::Nothing);
     }
@@ -58,12 +68,14 @@ pub(crate) fn at(path: &Path, copy: &PhotoCopy, request: &Request) -> Option<Exi
     if is_same {
         return Some(Existing::Same);
     }
+    // Only pictures up to this size can have a mark.
     if !photo.is_picture() || size > embed::FILE_BYTES_MAX {
         return None;
     }
     let file = fs::read(path).ok()?;
     let kind = embed::unchanged_copy(&file, &photo.id)?;
     match &copy.content {
+        // A drawn copy for the same purpose, from before the photo changed.
         _ if kind == purpose.drawn_kind() && purpose != Purpose::Originals => {
             Some(Existing::Outdated)
         }
@@ -71,11 +83,13 @@ pub(crate) fn at(path: &Path, copy: &PhotoCopy, request: &Request) -> Option<Exi
         Content::Original if request.embed && (kind == SHOWN || kind.is_empty()) => {
             Some(Existing::Embedded)
         }
+        // The photo was unedited when it was last exported, and is edited now.
         Content::Drawn(_)
             if request.embed && kind.contains(SHOWN) && purpose == Purpose::Export =>
         {
             Some(Existing::Outdated)
         }
+        // A copy from an earlier release has no mark, so it is recognised by its pixels.
         Content::Drawn(drawn) if kind.is_empty() && embed::are_alike(&file, &drawn.bytes) => {
             Some(Existing::Outdated)
         }

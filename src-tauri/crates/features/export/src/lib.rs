@@ -1,9 +1,16 @@
-//! The ways out of a library. [`copy::make`] makes every copy, and its [`Purpose`] says what the copy keeps. An export
-//! is a job that writes copies to a folder on this machine, and [`zip()`] streams them as one file.
+//! All ways in which photos leave a library. [`copy::make`] makes every copy, and the copy's [`Purpose`] says what it
+//! keeps. The copies then go to one of these:
 //!
-//! An export never overwrites existing files, except its own sidecars and copies. If a photo cannot be read or
-//! written, the export reports that for the photo and continues. An export ends with its process.
-//! If it is repeated, it skips the files that are already there.
+//! - an export ([`start`]), which is a job that writes them to a folder on this device;
+//! - a ZIP file, which [`zip()`] streams;
+//! - a folder that is kept up to date ([`updated`]).
+//!
+//! [`photo_list`] writes a table of the photos instead.
+//!
+//! An export never overwrites existing files, except its own unchanged sidecars and copies, because the target folder
+//! may hold the only copy of somebody's photos. If a photo cannot be read or written, the export reports that for the
+//! photo and continues. An export does not survive a restart, but when it is repeated, it skips the files that are
+//! already there.
 
 pub mod copy;
 mod details;
@@ -14,12 +21,12 @@ mod existing;
 mod list;
 pub mod messages;
 mod names;
-mod part;
 mod progress;
 mod purpose;
 mod run;
 mod selecting;
 mod template;
+mod temporary_file;
 pub mod updated;
 mod zip;
 
@@ -54,8 +61,8 @@ pub use zip::{Permit, zip};
 /// Largest number of failed photos that a job lists.
 pub const FAILED_MAX: usize = 10_000;
 
-/// Exports that write at the same time. Others wait for them.
-const AT_ONCE: usize = 2;
+/// The most exports that write at the same time. Further exports wait.
+const CONCURRENT_EXPORTS_MAX: usize = 2;
 
 /// What to export.
 #[derive(Clone, Debug)]
@@ -75,9 +82,9 @@ pub struct Request {
     /// Whether the metadata is written into the copies, where their format has a place for it.
     /// Others get a sidecar.
     pub embed: bool,
-    /// Whether that also corrects date, place and caption in their EXIF and IPTC.
+    /// Whether embedding also corrects the date, place and caption in the EXIF and IPTC of the copies.
     pub update_exif: bool,
-    /// Whether each file gets the time of its photo.
+    /// Whether each file gets the date of its photo as its modification time.
     pub file_times: bool,
     /// The album that is exported, for `{album}`. By default it is one that the query names, or else a photo's first.
     pub album: Option<String>,
@@ -92,15 +99,15 @@ pub struct Job {
     pub id: ExportId,
     /// Its current state.
     pub state: JobState,
-    /// Photos to export.
+    /// The number of files to export.
     pub found: u64,
-    /// Originals written.
+    /// The number of files that were written.
     pub exported: u64,
-    /// Of those, edited photos that were written as JPEG instead.
+    /// How many of `exported` are edited photos, which were written as a JPEG instead of their original.
     pub edited: u64,
-    /// Originals that were already there and complete.
+    /// The number of files that were already there and complete.
     pub present: u64,
-    /// Sidecars from other programs, which are not changed.
+    /// The number of sidecars that were not written, because another program's sidecar is at their path.
     pub sidecars_left: u64,
     /// Copies with the metadata in them.
     pub embedded: u64,
@@ -111,11 +118,11 @@ pub struct Job {
     pub sidecars_damaged: u64,
     /// Photos that could not be read or written.
     pub failed_count: u64,
-    /// The first [`FAILED_MAX`] of those. Events list only the last 100 of these.
+    /// The first [`FAILED_MAX`] photos that failed. Events have only the last 100 of this list.
     pub failed: Vec<Failed>,
-    /// Photos whose copies are not quite as asked for, with the same limits.
+    /// The photos whose copies are not quite as asked for. The list has the same limits as `failed`.
     pub warned: Vec<Failed>,
-    /// Bytes of originals written.
+    /// The bytes that were written for new and replaced copies.
     pub bytes: u64,
     /// Its duration so far, in seconds.
     pub seconds: f64,
@@ -204,7 +211,7 @@ impl jobs::Job for Job {
     }
 }
 
-/// The ways out of an open library; clones share them.
+/// The handle of this feature for one open library. Clones share the same exports.
 #[derive(Clone, derive_more::Deref)]
 pub struct Exporter {
     #[deref(forward)]
@@ -215,7 +222,7 @@ pub struct Exporter {
 }
 
 impl Exporter {
-    /// `listener` hears how exports go on.
+    /// Creates the handle. `listener` is called with the status of an export when it makes progress.
     pub fn new(searcher: Searcher, files: Arc<dyn PhotoFiles>, listener: Listener<Job>) -> Self {
         Self {
             searcher,
@@ -225,7 +232,7 @@ impl Exporter {
         }
     }
 
-    /// The same exports, with or without hidden photos.
+    /// A handle for the same exports that does or does not see hidden photos.
     #[must_use]
     pub fn showing_hidden(&self, shows_hidden: bool) -> Self {
         Self {
@@ -234,17 +241,21 @@ impl Exporter {
         }
     }
 
+    /// Like [`Self::available_record`], but an unknown photo is an error.
     async fn record(&self, id: FileHash, purpose: Purpose) -> Result<PhotoFile> {
-        let found = self.available(id, purpose).await?;
+        let found = self.available_record(id, purpose).await?;
         found.ok_or(LibraryError::PhotoUnknown { id })
     }
 
-    /// The record of a file, or of the version that takes its place. Other people get only the picture that is shown.
-    async fn available(&self, id: FileHash, purpose: Purpose) -> Result<Option<PhotoFile>> {
-        let here = self.clone();
+    /// The record of a file, or of another version that stands in for it if it is lost or out of reach.
+    ///
+    /// The family gets any version. Other people get only a version with the same picture, because another version
+    /// could show what a crop has removed.
+    async fn available_record(&self, id: FileHash, purpose: Purpose) -> Result<Option<PhotoFile>> {
+        let exporter = self.clone();
         self.read(move |view| match purpose {
-            Purpose::Originals | Purpose::Export => substitutes::for_family(&here, view, id),
-            _ => Ok(view.photo(&substitutes::with_same_picture(&here, view, id)?)?),
+            Purpose::Originals | Purpose::Export => substitutes::for_family(&exporter, view, id),
+            _ => Ok(view.photo(&substitutes::with_same_picture(&exporter, view, id)?)?),
         })
         .await
     }
@@ -254,7 +265,8 @@ impl Exporter {
 pub(crate) struct Exports {
     updated: updated::State,
     jobs: Jobs<Job, CancellationToken>,
-    turns: Semaphore,
+    /// One permit for each export that may write.
+    slots: Semaphore,
     albums: details::AlbumCache,
 }
 
@@ -264,16 +276,16 @@ impl Default for Exports {
             updated: updated::State::default(),
             jobs: Jobs::default(),
             albums: details::AlbumCache::default(),
-            turns: Semaphore::new(AT_ONCE),
+            slots: Semaphore::new(CONCURRENT_EXPORTS_MAX),
         }
     }
 }
 
 impl Exports {
     /// Waits until this export may start.
-    async fn turn(&self) -> Result<SemaphorePermit<'_>> {
-        let turn = self.turns.acquire().await;
-        turn.map_err(|_| LibraryError::Closing)
+    async fn acquire_slot(&self) -> Result<SemaphorePermit<'_>> {
+        let slot = self.slots.acquire().await;
+        slot.map_err(|_| LibraryError::Closing)
     }
 
     fn find(&self, id: ExportId) -> Result<Entry<Job, CancellationToken>> {
@@ -291,11 +303,11 @@ pub async fn start(exporter: &Exporter, request: Request) -> Result<Job> {
         query::parse(exporter, query)?;
     }
     let to = request.to.clone();
-    let make = move || {
-        let made = fs::create_dir_all(&to);
-        made.map_err(|source| ExportError::Folder { path: to, source }.into())
+    let create_folder = move || {
+        let created = fs::create_dir_all(&to);
+        created.map_err(|source| ExportError::Folder { path: to, source }.into())
     };
-    exporter.tasks().blocking(make).await?;
+    exporter.tasks().blocking(create_folder).await?;
     let job = Job::new(ExportId(random()), request.to.clone());
     let (publisher, watcher) = watch::channel(job.clone());
     let stop = exporter.tasks().closing().child_token();

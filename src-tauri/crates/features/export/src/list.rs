@@ -1,8 +1,9 @@
-//! Lists photos as CSV (RFC 4180, UTF-8 with a byte order mark), for spreadsheets.
+//! Lists photos as CSV (RFC 4180, UTF-8 with a byte order mark) for spreadsheets. `kinfolio search --csv` and the app's
+//! *Export list* use it. The list is streamed page by page, so its length does not matter for memory.
 //!
-//! Each photo is one record, although its texts can have several lines. Spreadsheets run texts that
-//! start like a formula, so these get an apostrophe in front, as OWASP recommends. Numbers stay
-//! numbers.
+//! Each photo is one record, although its texts can have several lines. A spreadsheet runs a text that starts like a
+//! formula, and a caption such as `=cmd|…` can come from any imported file. So such texts get an apostrophe in front,
+//! as OWASP recommends. Numbers stay numbers.
 //!
 //! On a terminal, the command shows control characters other than line breaks as U+FFFD. The export dialog chooses the
 //! decimal comma by itself.
@@ -19,13 +20,14 @@ use kinfolio_core::reading::query::{Wanted, parse, search};
 use kinfolio_core::reading::selection::Selection;
 use kinfolio_environment::random;
 
-use crate::part::TemporaryFile;
+use crate::temporary_file::TemporaryFile;
 use crate::{ExportId, Exporter};
 
 /// Photos that are read at a time.
-const PAGE: usize = 1_000;
+const PAGE_SIZE: usize = 1_000;
 
-/// Maximum length of a cell in Excel, in UTF-16 units. It continues longer ones in the next row.
+/// The longest cell that Excel accepts, in UTF-16 units. Texts are cut to it, because Excel would continue a longer
+/// cell in the next row.
 const CELL_UNITS_MAX: usize = 32_767;
 
 /// The first columns. One for each custom field follows.
@@ -72,7 +74,7 @@ pub struct ListRequest {
     pub separators: Separators,
 }
 
-/// The list in pieces: the names of the columns, then one record for each photo.
+/// Streams the list: first the names of the columns, then one record for each photo.
 ///
 /// # Errors
 /// The query is invalid.
@@ -93,9 +95,9 @@ pub fn photo_list(
     let names = names.into_iter().map(Cell::Text).collect();
     let listing = Listing {
         exporter: exporter.clone(),
-        begun: Some(format!("\u{feff}{}", table.record(names))),
-        left: request.limit,
-        rest: Rest::of(request.photos),
+        header: Some(format!("\u{feff}{}", table.record(names))),
+        remaining_limit: request.limit,
+        remaining: RemainingPhotos::of(request.photos),
         table,
     };
     Ok(stream::try_unfold(listing, Listing::next))
@@ -113,26 +115,28 @@ pub async fn write_photo_list(
     let failed = |source| LibraryError::io("write", path, source);
     let mut pieces = std::pin::pin!(photo_list(exporter, request)?);
     let folder = path.parent().unwrap_or(path);
-    let mut part = TemporaryFile::create(folder, ExportId(random()))
+    let mut file = TemporaryFile::create(folder, ExportId(random()))
         .await
         .map_err(failed)?;
     while let Some(piece) = pieces.next().await {
-        part.write(piece?.as_bytes()).await.map_err(failed)?;
+        file.write(piece?.as_bytes()).await.map_err(failed)?;
     }
-    part.put(path).await.map_err(failed)
+    file.put(path).await.map_err(failed)
 }
 
-/// The part of a list that is not written yet.
+/// The state of the stream: what remains to be written.
 struct Listing {
     exporter: Exporter,
-    /// The names of the columns, before the first photo.
-    begun: Option<String>,
-    left: u64,
-    rest: Rest,
+    /// The byte order mark and the names of the columns, until they are written.
+    header: Option<String>,
+    /// How many more photos the request's limit allows.
+    remaining_limit: u64,
+    remaining: RemainingPhotos,
     table: Table,
 }
 
-enum Rest {
+/// The photos that are not listed yet.
+enum RemainingPhotos {
     Ids(VecDeque<FileHash>),
     Query {
         query: String,
@@ -143,10 +147,10 @@ enum Rest {
     Nothing,
 }
 
-impl Rest {
+impl RemainingPhotos {
     fn of(photos: Selection) -> Self {
         match photos {
-            // A photo has one row, that of its photo.
+            // A photo with several files gets only the row of the file that was selected.
             Selection::Ids(ids) | Selection::WholePhotos(ids) => Self::Ids(ids.into()),
             Selection::Query {
                 query,
@@ -163,17 +167,18 @@ impl Rest {
 }
 
 impl Listing {
+    /// Returns the next piece of the list with the new state, or `None` at the end.
     async fn next(mut self) -> Result<Option<(String, Self)>> {
-        if let Some(begun) = self.begun.take() {
-            return Ok(Some((begun, self)));
+        if let Some(header) = self.header.take() {
+            return Ok(Some((header, self)));
         }
-        let limit = PAGE.min(usize::try_from(self.left).unwrap_or(PAGE));
+        let limit = PAGE_SIZE.min(usize::try_from(self.remaining_limit).unwrap_or(PAGE_SIZE));
         if limit == 0 {
             return Ok(None);
         }
-        let photos = match &mut self.rest {
-            Rest::Nothing => return Ok(None),
-            Rest::Ids(ids) => {
+        let photos = match &mut self.remaining {
+            RemainingPhotos::Nothing => return Ok(None),
+            RemainingPhotos::Ids(ids) => {
                 let ids: Vec<_> = ids.drain(..limit.min(ids.len())).collect();
                 if ids.is_empty() {
                     return Ok(None);
@@ -181,7 +186,7 @@ impl Listing {
                 let photos = self.exporter.read(move |view| Ok(view.photos(&ids)?));
                 photos.await?
             }
-            Rest::Query {
+            RemainingPhotos::Query {
                 query,
                 except,
                 of_whole_photos,
@@ -200,12 +205,12 @@ impl Listing {
                 page.photos.retain(|photo| !except.contains(&photo.id));
                 *cursor = page.next;
                 if cursor.is_none() {
-                    self.rest = Rest::Nothing;
+                    self.remaining = RemainingPhotos::Nothing;
                 }
                 page.photos
             }
         };
-        self.left -= (photos.len() as u64).min(self.left);
+        self.remaining_limit -= (photos.len() as u64).min(self.remaining_limit);
         let records = photos.iter().map(|photo| self.table.photo(photo));
         Ok(Some((records.collect(), self)))
     }
@@ -217,12 +222,15 @@ enum Cell {
     Number(String),
 }
 
+/// Formats the records of one list.
 struct Table {
     separators: Separators,
+    /// The household's custom fields, each of which has a column.
     fields: BTreeMap<String, FieldType>,
 }
 
 impl Table {
+    /// The record of one photo, in the order of [`COLUMNS`].
     fn photo(&self, photo: &PhotoFile) -> String {
         let metadata = &photo.metadata;
         let text = |text: &str| Cell::Text(text.to_owned());
@@ -257,10 +265,10 @@ impl Table {
             Cell::Text(metadata.camera_name()),
             text(&metadata.lens),
         ];
-        cells.extend(self.fields.iter().map(|(name, of)| {
+        cells.extend(self.fields.iter().map(|(name, field_type)| {
             let value = photo.fields.iter().find(|field| field.0 == *name);
             let value = value.map(|field| field.1.clone()).unwrap_or_default();
-            match of {
+            match field_type {
                 FieldType::Number if is_number(&value) => Cell::Number(value),
                 _ => Cell::Text(value),
             }
@@ -268,6 +276,7 @@ impl Table {
         self.record(cells)
     }
 
+    /// Joins cells to one CSV record, including its line break.
     fn record(&self, cells: Vec<Cell>) -> String {
         let (separator, decimal) = match self.separators {
             Separators::Comma => (",", "."),
@@ -275,7 +284,7 @@ impl Table {
         };
         let cells = cells.into_iter().map(|cell| match cell {
             Cell::Number(number) => number.replace('.', decimal),
-            Cell::Text(text) => quoted(&harmless(&text)),
+            Cell::Text(text) => quoted(&escape_for_spreadsheet(&text)),
         });
         let cells: Vec<String> = cells.collect();
         format!("{}\r\n", cells.join(separator))
@@ -300,6 +309,7 @@ fn kind(kind: Kind) -> &'static str {
     }
 }
 
+/// Whether a text is a plain decimal number, such as `-12.5`.
 fn is_number(text: &str) -> bool {
     let digits = text.strip_prefix(['-', '+']).unwrap_or(text);
     let is_digits = |text: &str| text.bytes().all(|byte| byte.is_ascii_digit());
@@ -307,17 +317,17 @@ fn is_number(text: &str) -> bool {
     !digits.is_empty() && is_digits(whole) && is_digits(decimals) && digits != "."
 }
 
-/// The text, so that no spreadsheet takes it for a formula, in one cell.
-fn harmless(text: &str) -> String {
+/// Makes a text safe for one cell: a spreadsheet does not take it for a formula, and it is not too long.
+fn escape_for_spreadsheet(text: &str) -> String {
     // Line breaks of Windows and of old Macs can end a record even in quotes.
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
-    let starts = |c: char| {
+    let starts_formula = |c: char| {
         matches!(
             c,
             '=' | '+' | '-' | '@' | '\t' | '\n' | '＝' | '＋' | '－' | '＠'
         )
     };
-    let is_formula = text.starts_with(starts) && !is_number(&text);
+    let is_formula = text.starts_with(starts_formula) && !is_number(&text);
     let text = if is_formula { format!("'{text}") } else { text };
     let mut units = 0;
     let fitting = text.chars().take_while(|c| {
@@ -327,6 +337,7 @@ fn harmless(text: &str) -> String {
     fitting.collect()
 }
 
+/// Puts a text in quotes if it has a character that any spreadsheet may treat as special.
 fn quoted(text: &str) -> String {
     if text.contains(['"', ',', ';', '\n', '\t', '\'']) || text.trim() != text {
         format!("\"{}\"", text.replace('"', "\"\""))
@@ -341,7 +352,8 @@ mod tests {
 
     #[test]
     fn cells_are_quoted_and_formulas_are_escaped() {
-        let check = |text: &str, expect: &str| assert_eq!(quoted(&harmless(text)), expect);
+        let check =
+            |text: &str, expect: &str| assert_eq!(quoted(&escape_for_spreadsheet(text)), expect);
         check("plain", "plain");
         check("a, b; \"c\"", "\"a, b; \"\"c\"\"\"");
         check("two\r\nlines\rthree", "\"two\nlines\nthree\"");
@@ -358,7 +370,10 @@ mod tests {
         for other in ["-", "-.", "+", "-1-1", "-1e3"] {
             check(other, &format!("\"'{other}\""));
         }
-        assert_eq!(harmless(&"🌞".repeat(20_000)).chars().count(), 16_383);
+        assert_eq!(
+            escape_for_spreadsheet(&"🌞".repeat(20_000)).chars().count(),
+            16_383
+        );
     }
 
     #[test]

@@ -1,34 +1,40 @@
-//! Assigns paths to the files of an export or a ZIP, without collisions. The files of one photo get the same number.
+//! Gives each file of an export, a ZIP or an updated folder a path that no other file has.
+//!
+//! Cameras repeat names, so a later `IMG_1.JPG` becomes `IMG_1 (2).JPG`. All files of one photo get the same number,
+//! such as `IMG_1 (2).JPG` and `IMG_1 (2).DNG`, because other programs pair them by name.
 
 use std::collections::{HashMap, HashSet};
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
 
-/// The paths that are used.
+/// The paths that have been assigned so far.
 #[derive(Debug, Default)]
 pub(crate) struct Names {
     /// Hashes of the paths, so that a million of them need little memory. If two paths have the
     /// same hash, a photo only gets a number that it does not need.
     taken: HashSet<u64>,
-    /// For each path that came again, by its hash, a number below which all its numbers are taken.
+    /// For the hash of each path that was wanted again: a number below which all its numbered forms are taken.
     lowest: HashMap<u64, u32>,
 }
 
 impl Names {
-    /// A path for each file of one photo, with what `look` has found there. `path` builds one with a number, and `look`
-    /// refuses one with `None`.
+    /// Chooses the lowest number with which all `files` of one photo get a usable path, and takes these paths.
+    ///
+    /// `path` builds the path of a file with a number, where 1 means no number. `inspect` checks a path that is not
+    /// taken yet, for example on the disk, and returns `None` to refuse it. Its result is returned with the path.
     pub(crate) fn assign<F, T>(
         &mut self,
         files: &[F],
         path: impl Fn(&F, u32) -> PathBuf,
-        mut look: impl FnMut(&F, &Path) -> Option<T>,
+        mut inspect: impl FnMut(&F, &Path) -> Option<T>,
     ) -> Vec<(PathBuf, T)> {
-        // Files of one photo can have one name, such as the JPEG copies of a raw file and of its JPEG.
-        let plain: Vec<u64> = files.iter().map(|file| hashed(&path(file, 1))).collect();
-        let earlier = |at: usize| {
-            plain[..at]
+        // Files of one photo can have the same name, such as the JPEG copies of a raw file and of its JPEG. These need
+        // different numbers, so each adds the count of earlier files with its name.
+        let unnumbered: Vec<u64> = files.iter().map(|file| hashed(&path(file, 1))).collect();
+        let earlier_namesakes = |index: usize| {
+            unnumbered[..index]
                 .iter()
-                .filter(|other| **other == plain[at])
+                .filter(|other| **other == unnumbered[index])
                 .count() as u32
         };
         let mut number = match files.first() {
@@ -36,35 +42,36 @@ impl Names {
             None => 1,
         };
         loop {
-            let mut own = HashSet::new();
-            let places = files.iter().enumerate().map(|(at, file)| {
-                let path = path(file, number + earlier(at));
-                let is_free = !self.taken.contains(&hashed(&path)) && own.insert(hashed(&path));
-                let found = is_free.then(|| look(file, &path))??;
+            let mut chosen = HashSet::new();
+            let paths = files.iter().enumerate().map(|(index, file)| {
+                let path = path(file, number + earlier_namesakes(index));
+                let is_free = !self.taken.contains(&hashed(&path)) && chosen.insert(hashed(&path));
+                let found = is_free.then(|| inspect(file, &path))??;
                 Some((path, found))
             });
-            if let Some(places) = places.collect() {
-                self.taken.extend(own);
-                return places;
+            if let Some(paths) = paths.collect() {
+                self.taken.extend(chosen);
+                return paths;
             }
             number += 1;
         }
     }
 
-    /// Each taken number is passed only once, so that many equal names do not take quadratic time.
+    /// The lowest number whose path is not taken. It remembers where it has stopped, so that many equal names do not
+    /// take quadratic time.
     fn lowest_free(&mut self, path: impl Fn(u32) -> PathBuf) -> u32 {
-        let plain = hashed(&path(1));
-        if !self.taken.contains(&plain) {
+        let unnumbered = hashed(&path(1));
+        if !self.taken.contains(&unnumbered) {
             return 1;
         }
-        let number = self.lowest.entry(plain).or_insert(2);
+        let number = self.lowest.entry(unnumbered).or_insert(2);
         while self.taken.contains(&hashed(&path(*number))) {
             *number += 1;
         }
         *number
     }
 
-    /// Takes a path. Returns whether it was free.
+    /// Marks a path as taken. Returns whether it was free.
     pub(crate) fn take(&mut self, path: &Path) -> bool {
         self.taken.insert(hashed(path))
     }

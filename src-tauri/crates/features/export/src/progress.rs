@@ -1,4 +1,7 @@
-//! Publishes how an export goes on.
+//! Keeps the status of a running export up to date, and sends events about it to the UI.
+//!
+//! Every change is visible at once to those who ask for the [`Job`]. Events are sent at most every [`EVENT_INTERVAL`]
+//! and have short lists, so that an export of many small files does not flood the UI.
 
 use std::time::Duration;
 
@@ -10,26 +13,27 @@ use tokio::time::Instant;
 use crate::{ExportId, Exporter, FAILED_MAX, Failed, Job, JobState};
 
 /// Minimum time between progress events.
-const TELL_EVERY: Duration = Duration::from_millis(100);
+const EVENT_INTERVAL: Duration = Duration::from_millis(100);
 
-/// Photos in each list of an event.
-const FAILED_TOLD: usize = 100;
+/// The most photos in each list of an event.
+const EVENT_LIST_MAX: usize = 100;
 
+/// The writing side of one export's status.
 pub(crate) struct Progress {
     exporter: Exporter,
     publisher: watch::Sender<Job>,
-    begun: Instant,
-    told: Instant,
+    started_at: Instant,
+    last_event_at: Instant,
 }
 
 impl Progress {
     pub(crate) fn new(exporter: Exporter, publisher: watch::Sender<Job>) -> Self {
-        let begun = Instant::now();
+        let started_at = Instant::now();
         Self {
             exporter,
             publisher,
-            begun,
-            told: begun,
+            started_at,
+            last_event_at: started_at,
         }
     }
 
@@ -37,45 +41,49 @@ impl Progress {
         self.publisher.borrow().id
     }
 
-    /// Changes the job. An event follows if one is due, or if the job is over.
+    /// Applies a change to the job. Sends an event if one is due, or if the job is over.
     pub(crate) fn change(&mut self, change: impl FnOnce(&mut Job)) {
         self.publisher.send_modify(|job| {
-            job.seconds = self.begun.elapsed().as_secs_f64();
+            job.seconds = self.started_at.elapsed().as_secs_f64();
             change(job);
         });
         let job = self.publisher.borrow();
-        if job.state == JobState::Running && self.told.elapsed() < TELL_EVERY {
+        if job.state == JobState::Running && self.last_event_at.elapsed() < EVENT_INTERVAL {
             return;
         }
-        self.told = Instant::now();
-        let last = |all: &[Failed]| all[all.len().saturating_sub(FAILED_TOLD)..].to_vec();
-        let told = Job {
-            failed: last(&job.failed),
-            warned: last(&job.warned),
+        self.last_event_at = Instant::now();
+        let latest =
+            |entries: &[Failed]| entries[entries.len().saturating_sub(EVENT_LIST_MAX)..].to_vec();
+        let event = Job {
+            failed: latest(&job.failed),
+            warned: latest(&job.warned),
             current: job.current.clone(),
             error: job.error.clone(),
             to: job.to.clone(),
             ..*job
         };
         drop(job);
-        (self.exporter.listener)(told);
+        (self.exporter.listener)(event);
     }
 
+    /// Records that a file was not exported.
     pub(crate) fn fail(&mut self, id: FileHash, name: &str, error: &LibraryError) {
         self.change(|job| {
             job.failed_count += 1;
-            list(&mut job.failed, id, name, error);
+            push_limited(&mut job.failed, id, name, error);
         });
     }
 
+    /// Records that a file's copy is not quite as asked for.
     pub(crate) fn warn(&mut self, id: FileHash, name: &str, warning: impl Into<LibraryError>) {
-        self.change(|job| list(&mut job.warned, id, name, &warning.into()));
+        self.change(|job| push_limited(&mut job.warned, id, name, &warning.into()));
     }
 }
 
-fn list(all: &mut Vec<Failed>, id: FileHash, name: &str, error: &LibraryError) {
-    if all.len() < FAILED_MAX {
-        all.push(Failed {
+/// Adds a file to a list of the job, unless the list has [`FAILED_MAX`] entries.
+fn push_limited(entries: &mut Vec<Failed>, id: FileHash, name: &str, error: &LibraryError) {
+    if entries.len() < FAILED_MAX {
+        entries.push(Failed {
             id,
             name: name.to_owned(),
             reason: error.to_string(),

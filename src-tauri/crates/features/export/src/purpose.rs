@@ -1,4 +1,8 @@
-//! Why a photo leaves the library, and what it keeps because of that.
+//! The table of what a copy keeps, depending on why the photo leaves the library. `copy.rs` applies it.
+//!
+//! The family's own export keeps everything, while a visitor of a link must not learn where a photo was taken or who is
+//! on it. Every way out names a [`Purpose`] instead of choosing for itself, so [`Purpose::keeps`] is the one place to
+//! check or change these rules.
 
 /// The longest edge of a visitor's picture for a whole screen, in pixels.
 const SCREEN_PX: u32 = 2560;
@@ -12,15 +16,15 @@ pub enum Purpose {
     Export,
     /// Somebody sends, copies or prints a photo.
     Send(Choices),
-    /// A visitor downloads it from a link that allows originals.
+    /// A visitor downloads a photo from a link that allows originals.
     LinkOriginals,
-    /// A visitor downloads it from another link.
+    /// A visitor downloads a photo from a link that does not allow originals.
     LinkDownload,
-    /// A visitor looks at it.
+    /// A visitor looks at a photo in the browser.
     LinkScreen,
 }
 
-/// What the sender has chosen.
+/// What the sender has chosen for [`Purpose::Send`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Choices {
     /// The longest edge of pictures at most, in pixels; `None` for every pixel.
@@ -29,16 +33,20 @@ pub struct Choices {
     pub place: bool,
     /// Whether pictures have the names of people.
     pub people: bool,
-    /// Whether all videos get a new container. Otherwise, as in versions before bbfd3aa, one with a known position is
-    /// left out without `place`, and is sent as it is with it.
+    /// Whether all videos are rewritten without their metadata. Otherwise videos are treated as in releases before
+    /// bbfd3aa: without `place`, a video with a known position is refused, and with `place`, most videos are sent as
+    /// they are.
     pub clean_videos: bool,
 }
 
-/// Which photos leave as their originals, with all that is in these.
+/// Which photos leave as their originals, with all the metadata inside.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum AsIs {
+    /// Every file.
     All,
+    /// Every file except edited pictures, which are drawn.
     Unedited,
+    /// No picture. `copy.rs` has the exceptions for videos and other files.
     Never,
 }
 
@@ -46,20 +54,21 @@ pub(crate) enum AsIs {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Keeps {
     pub(crate) as_is: AsIs,
-    /// `None` for every pixel.
+    /// The longest edge of pictures at most, in pixels. `None` keeps the full size.
     pub(crate) edge: Option<u32>,
     pub(crate) place: bool,
     pub(crate) people: bool,
     /// Tags, albums, stars, fields, face regions, the title and the rest of an imported sidecar. Any of these can name
     /// a place or a person.
     pub(crate) details: bool,
-    /// The file's own name.
+    /// The file's own name. Otherwise the copy gets a neutral name.
     pub(crate) name: bool,
     /// Whether a hidden photo is included, if the caller sees it.
     pub(crate) hidden: bool,
 }
 
 impl Purpose {
+    /// The row of the table for this purpose.
     #[rustfmt::skip]
     pub(crate) fn keeps(self) -> Keeps {
         use AsIs::{All, Never, Unedited};
@@ -75,8 +84,8 @@ impl Purpose {
         Keeps { as_is, edge, place, people, details, name, hidden }
     }
 
-    /// The mark in its drawn copies. An export replaces only copies with its own mark, so a small one never replaces a
-    /// large one.
+    /// The mark that is written into the drawn copies for this purpose. An export replaces only copies with its own
+    /// mark, so a small copy for sending never replaces a full-size copy.
     pub(crate) fn drawn_kind(self) -> String {
         let Keeps {
             edge,

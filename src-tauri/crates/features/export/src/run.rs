@@ -1,4 +1,8 @@
-//! A running export. It handles one photo after the other, so that it never holds more than the copies of one.
+//! The job that exports photos to a folder. [`crate::start`] spawns [`run`], which selects the photos and then, for
+//! each photo, makes its copies, chooses their paths, and writes them (`run/writing.rs`).
+//!
+//! It handles one photo after the other, so it never holds more than the copies of one photo. A file that fails is
+//! listed in the job, and the export continues.
 
 mod writing;
 
@@ -15,7 +19,7 @@ use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
 use crate::copy::{self, Content, PhotoCopy};
-use crate::details::beside;
+use crate::details::sidecar_path;
 use crate::disk::device_of;
 use crate::error::ExportError;
 use crate::existing::{self, Existing};
@@ -41,15 +45,20 @@ pub(crate) async fn run(
         named_albums: Vec::new(),
         smart_albums: Vec::new(),
         device: 0,
-        is_full: false,
+        was_disk_full: false,
     };
-    let ended = export.all().await;
-    let by_a_person = export.stop.is_cancelled() && !exporter.tasks().closing().is_cancelled();
+    let result = export.export_all().await;
+    // `stop` is also cancelled when the library closes. That counts as a failure, because the user did not ask for it.
+    let is_cancelled_by_user =
+        export.stop.is_cancelled() && !exporter.tasks().closing().is_cancelled();
     export.progress.change(|job| {
         job.current = None;
-        job.state = match ended {
-            Ok(()) => JobState::Done,
-            Err(_) if by_a_person => JobState::Cancelled,
+        job.state = match result {
+            Ok(()) => {
+                debug_assert_eq!(job.processed(), job.found, "each file has one result");
+                JobState::Done
+            }
+            Err(_) if is_cancelled_by_user => JobState::Cancelled,
             Err(error) => {
                 tracing::error!(%error, "an export failed");
                 job.error = Some(error.to_string());
@@ -60,6 +69,7 @@ pub(crate) async fn run(
     });
 }
 
+/// The state of one running export.
 struct Export<'a> {
     exporter: &'a Exporter,
     request: Arc<Request>,
@@ -68,28 +78,31 @@ struct Export<'a> {
     names: Names,
     /// The albums that the query asks for, the shortest name first.
     named_albums: Vec<String>,
-    /// What the searches of albums find, if each album is written.
+    /// Each smart album with the photos that its search finds. Only filled if a photo is written for each of its
+    /// albums.
     smart_albums: Vec<(String, HashSet<FileHash>)>,
     /// The device number of the target disk.
     device: u64,
-    /// Whether that disk had no space for a photo.
-    is_full: bool,
+    /// Whether the target disk has had no space for a photo.
+    was_disk_full: bool,
 }
 
-/// Where a copy goes.
+/// Where a copy and its sidecar go.
 struct Destination {
     path: PathBuf,
+    /// What is at `path` now.
     existing: Existing,
     sidecar: PathBuf,
-    /// Whether a file in the folder kept it from an earlier name.
+    /// Whether the copy got a number because a file that must stay has the name that it wanted.
     is_displaced: bool,
 }
 
 impl Export<'_> {
-    async fn all(&mut self) -> Result<()> {
+    /// Waits for a free slot, selects the photos, and exports each of them.
+    async fn export_all(&mut self) -> Result<()> {
         let exporter = self.exporter;
         let request = Arc::clone(&self.request);
-        let _turn = self.unless_stopped(exporter.state.turn()).await?;
+        let _slot = self.unless_stopped(exporter.state.acquire_slot()).await?;
         let to = request.to.clone();
         self.device = exporter.tasks().blocking(move || device_of(&to)).await?;
         if let Selection::Query { query, .. } = &request.photos {
@@ -118,17 +131,17 @@ impl Export<'_> {
         self.progress
             .change(|job| job.found = photos.iter().flatten().count() as u64);
         for files in photos {
-            self.photo(files).await?;
+            self.export_photo(files).await?;
         }
         Ok(())
     }
 
     /// Exports the files of a photo, or lists why they failed. Returns an error only if the export was stopped.
-    async fn photo(&mut self, files: Vec<FileHash>) -> Result<()> {
+    async fn export_photo(&mut self, files: Vec<FileHash>) -> Result<()> {
         let mut copies = Vec::new();
         for id in files {
             let mut name = id.to_string();
-            match self.copy(id, &mut name).await {
+            match self.make_copy(id, &mut name).await {
                 Ok(copy) => copies.push(copy),
                 Err(error) => self.fail(id, &name, &error)?,
             }
@@ -136,24 +149,28 @@ impl Export<'_> {
         self.warn_sender(&copies);
         let albums = self.albums(&copies);
         let request = Arc::clone(&self.request);
+        // Choosing paths reads the disk, so `names` and `copies` move to a blocking thread and back.
         let mut names = mem::take(&mut self.names);
-        let placing = self.exporter.tasks().blocking(move || {
-            let places: Vec<_> = albums
+        let choosing = self.exporter.tasks().blocking(move || {
+            let destinations: Vec<_> = albums
                 .iter()
-                .map(|album| places(&mut names, &request, &copies, album))
+                .map(|album| choose_destinations(&mut names, &request, &copies, album))
                 .collect();
-            Ok((names, copies, places))
+            Ok((names, copies, destinations))
         });
-        let (names, copies, by_album) = self.unless_stopped(placing).await?;
+        let (names, copies, by_album) = self.unless_stopped(choosing).await?;
         self.names = names;
-        for (at, copy) in copies.iter().enumerate() {
-            let places: Vec<_> = by_album.iter().map(|places| &places[at]).collect();
-            let is_new = places
+        for (index, copy) in copies.iter().enumerate() {
+            let destinations: Vec<_> = by_album
                 .iter()
-                .any(|place| matches!(place.existing, Existing::Nothing | Existing::Outdated));
+                .map(|destinations| &destinations[index])
+                .collect();
+            let is_new = destinations.iter().any(|destination| {
+                matches!(destination.existing, Existing::Nothing | Existing::Outdated)
+            });
             let is_edited = matches!(copy.content, Content::Drawn(_))
                 && self.request.purpose == Purpose::Export;
-            match self.write(copy, &places).await {
+            match self.write(copy, &destinations).await {
                 Ok(()) if is_new => self.progress.change(|job| {
                     job.exported += 1;
                     job.edited += u64::from(is_edited);
@@ -165,18 +182,20 @@ impl Export<'_> {
         Ok(())
     }
 
-    async fn copy(&mut self, id: FileHash, name: &mut String) -> Result<PhotoCopy> {
+    /// Makes the copy of one file, and reports its warnings. Sets `name` to the file's name as soon as that is known,
+    /// so that the caller can use it for an error.
+    async fn make_copy(&mut self, id: FileHash, name: &mut String) -> Result<PhotoCopy> {
         let photo = self
             .unless_stopped(self.exporter.record(id, self.request.purpose))
             .await?;
-        let is_earlier = photo.id != id && photo.current_version == Some(id);
+        let is_earlier_version = photo.id != id && photo.current_version == Some(id);
         name.clone_from(&photo.name);
         self.progress
             .change(|job| job.current = Some(photo.name.clone()));
         let mut copy = self
             .unless_stopped(copy::make(self.exporter, photo, self.request.purpose))
             .await?;
-        if is_earlier {
+        if is_earlier_version {
             self.progress.warn(id, name, ExportError::OtherVersion);
         }
         if let Some(warning) = copy.warning.take() {
@@ -185,7 +204,9 @@ impl Export<'_> {
         Ok(copy)
     }
 
-    /// A command also finds files that the app would not send.
+    /// Warns about the copies for other people that show more than the sender may expect: a hidden photo, or the
+    /// uncropped raw file or video of a cropped photo. The app sends only the file that it shows, but a command exports
+    /// every file that its query finds.
     fn warn_sender(&mut self, copies: &[PhotoCopy]) {
         let is_cropped = |copy: &PhotoCopy| copy.photo.adjustments.crop != Crop::default();
         for copy in copies
@@ -206,52 +227,55 @@ impl Export<'_> {
         }
     }
 
-    /// The values of `{album}` for the files of a photo: at least one, which is empty if it is in no album.
+    /// The values of `{album}` with which the files of a photo are written. There is at least one value, which is empty
+    /// if the photo is in no album.
     fn albums(&self, copies: &[PhotoCopy]) -> Vec<String> {
-        let own = copies.iter().flat_map(|copy| &copy.photo.albums);
+        let own_albums = copies.iter().flat_map(|copy| &copy.photo.albums);
         let smart = self
             .smart_albums
             .iter()
             .filter(|(_, found)| copies.iter().any(|copy| found.contains(&copy.photo.id)));
-        let mut all: Vec<String> = own
+        let mut albums: Vec<String> = own_albums
             .chain(smart.map(|(name, _)| name))
             .chain(&self.request.album)
             .cloned()
             .collect();
-        all.sort();
-        all.dedup();
-        if self.request.every_album && self.request.template.has_album() && !all.is_empty() {
-            return all;
+        albums.sort();
+        albums.dedup();
+        if self.request.every_album && self.request.template.has_album() && !albums.is_empty() {
+            return albums;
         }
         let named = self
             .request
             .album
             .iter()
             .chain(&self.named_albums)
-            .find(|name| all.contains(name));
-        vec![named.or(all.first()).cloned().unwrap_or_default()]
+            .find(|name| albums.contains(name));
+        vec![named.or(albums.first()).cloned().unwrap_or_default()]
     }
 
+    /// Lists a file as failed. If the export was stopped, the error is only a consequence of that, and the export ends
+    /// instead.
     fn fail(&mut self, id: FileHash, name: &str, error: &LibraryError) -> Result<()> {
         if self.stop.is_cancelled() {
             return Err(LibraryError::Closing);
         }
-        self.is_full |=
+        self.was_disk_full |=
             matches!(error, LibraryError::DiskFull { path } if path.starts_with(&self.request.to));
         self.progress.fail(id, name, error);
         Ok(())
     }
 
-    /// Runs `work` unless the export is stopped in the meantime. The work may take long and must
-    /// not leave anything behind.
+    /// Runs `work`, and drops it if the export is stopped meanwhile. So `work` must be safe to cancel at any point.
     async fn unless_stopped<T>(&self, work: impl Future<Output = Result<T>>) -> Result<T> {
         let done = self.stop.run_until_cancelled(work).await;
         done.unwrap_or(Err(LibraryError::Closing))
     }
 }
 
-/// The places for the files of one photo.
-fn places(
+/// Chooses the destination of each copy of one photo, for one value of `{album}`. Blocks, because it looks at the files
+/// in the target folder.
+fn choose_destinations(
     names: &mut Names,
     request: &Request,
     copies: &[PhotoCopy],
@@ -266,16 +290,17 @@ fn places(
                 .join(request.template.path(&copy.photo, album, number))
         },
         |copy, path| {
-            let existing = existing::at(path, copy, request);
+            let existing = existing::classify(path, copy, request);
             displaced.extend(existing.is_none().then_some(copy.photo.id));
             existing
         },
     );
-    let places = assigned
+    let destinations = assigned
         .into_iter()
         .zip(copies)
         .map(|((path, existing), copy)| {
-            // `Nikon.NEF.xmp`, or `Nikon.xmp` if no other photo uses it.
+            // The sidecar is `Nikon.NEF.xmp`. With `adobe_names` it is `Nikon.xmp`, unless another photo uses that
+            // name.
             let short = path.with_extension("xmp");
             let is_raw =
                 copy.photo.metadata.kind == Kind::Raw && matches!(copy.content, Content::Original);
@@ -284,11 +309,11 @@ fn places(
                 && !existing::is_sidecar_of_other(&short, &copy.photo.id)
                 && names.take(&short);
             Destination {
-                sidecar: if is_short { short } else { beside(&path) },
+                sidecar: if is_short { short } else { sidecar_path(&path) },
                 path,
                 existing,
                 is_displaced: displaced.contains(&copy.photo.id),
             }
         });
-    places.collect()
+    destinations.collect()
 }

@@ -1,4 +1,5 @@
-//! The files that an export or a download is about, photo by photo.
+//! Turns a selection, which is a list of ids or a query, into the files that an export or a ZIP contains. The files are
+//! grouped by photo, so that a raw file and its JPEG can get matching names.
 
 use std::collections::HashSet;
 use std::time::Duration;
@@ -12,12 +13,12 @@ use crate::Exporter;
 use crate::purpose::Purpose;
 
 /// Photos in one page of search results.
-const PAGE: usize = 1_000;
+const PAGE_SIZE: usize = 1_000;
 
-/// How long the start of an export waits for the search index.
-const INDEX_PATIENCE: Duration = Duration::from_secs(5);
+/// How long an export waits for the search index to catch up before it runs its query.
+const INDEX_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Checks the selection of a ZIP while an error can still be reported.
+/// Checks the selection of a ZIP in advance, because a response cannot report an error once it has begun.
 ///
 /// # Errors
 /// The query is invalid, or a listed photo is unknown.
@@ -32,13 +33,14 @@ pub async fn check(exporter: &Exporter, selection: &Selection) -> Result<()> {
     }
 }
 
-/// The selected files in their order, each once. Those that belong together are in one list.
+/// The selected files in their order, with one list for the files of each photo.
 pub(crate) async fn photos(
     exporter: &Exporter,
     selection: Selection,
     purpose: Purpose,
 ) -> Result<Vec<Vec<FileHash>>> {
-    // Other people get only the file that is shown.
+    // The family gets all files of a selected photo. Other people get only the file that is shown, because its parts
+    // could show more, such as what was cropped away.
     let with_parts = selection.is_of_whole_photos() && purpose.keeps().details;
     let ids = match selection {
         Selection::Ids(ids) | Selection::WholePhotos(ids) => ids,
@@ -47,19 +49,20 @@ pub(crate) async fn photos(
             except,
             of_whole_photos,
         } => {
-            let mut found = found_by(exporter, query, of_whole_photos).await?;
+            let mut found = search_all(exporter, query, of_whole_photos).await?;
             found.retain(|id| !except.contains(id));
             found
         }
     };
     let group = move |view: &View| {
-        let mut left = ids.iter().copied().collect::<HashSet<_>>();
+        let mut ungrouped = ids.iter().copied().collect::<HashSet<_>>();
         let mut photos = Vec::new();
         for id in ids {
-            if left.contains(&id) {
+            if ungrouped.contains(&id) {
                 let mut files = view.files_of_photo(&id)?;
-                files.retain(|file| left.remove(file) || with_parts);
-                files.extend(left.take(&id));
+                files.retain(|file| ungrouped.remove(file) || with_parts);
+                // The selected file may be none of the photo's current files, for example if it is an earlier version.
+                files.extend(ungrouped.take(&id));
                 photos.push(files);
             }
         }
@@ -68,15 +71,17 @@ pub(crate) async fn photos(
     exporter.read(group).await
 }
 
-async fn found_by(
+/// All results of a query, including archived photos.
+async fn search_all(
     exporter: &Exporter,
     query: String,
     of_whole_photos: bool,
 ) -> Result<Vec<FileHash>> {
     let indexed =
-        tokio::time::timeout(INDEX_PATIENCE, exporter.projection().wait_until_indexed()).await;
+        tokio::time::timeout(INDEX_TIMEOUT, exporter.projection().wait_until_indexed()).await;
     if !matches!(indexed, Ok(Ok(()))) {
-        // If a full disk blocks the index, an export of the photos that it knows is even more useful.
+        // Continue anyway. If a full disk blocks the index, people need to export the photos that it knows all the
+        // more.
         tracing::warn!(
             "the search index is behind; photos that it does not know yet are not exported"
         );
@@ -87,7 +92,7 @@ async fn found_by(
         let wanted = Wanted {
             without_archive: false,
             query: query.clone(),
-            limit: PAGE,
+            limit: PAGE_SIZE,
             cursor,
             sort: None,
             forms: false,

@@ -1,7 +1,7 @@
-//! The path of an exported photo, built from its metadata.
+//! Builds the path of an exported photo from a template such as `{yyyy}/{mm}/{name}`.
 //!
-//! Metadata may come from other people's devices, so it can never create a folder by itself. Only
-//! the slashes in the template separate folders.
+//! The values come from other people's files and devices, so they can never create a folder or lead out of the target.
+//! An album called `../../etc` becomes the single name `_.._etc`. Only the slashes in the template separate folders.
 
 use std::path::PathBuf;
 use std::str::FromStr;
@@ -15,7 +15,7 @@ pub const TEMPLATE: &str = "{name}";
 const NAME_BYTES_MAX: usize = 220;
 
 /// The allowed placeholders.
-const HOLES: [&str; 9] = [
+const PLACEHOLDERS: [&str; 9] = [
     "name", "stem", "ext", "id", "yyyy", "mm", "dd", "album", "folder",
 ];
 
@@ -26,15 +26,16 @@ pub struct Template {
     /// The template as the user wrote it.
     text: String,
     /// The folders and the file name, each split into pieces.
-    parts: Vec<Vec<Piece>>,
+    components: Vec<Vec<Piece>>,
     /// Whether the path begins with the folders in which the photo was found.
     has_folders: bool,
 }
 
+/// A piece of one folder's or file's name in a template.
 #[derive(Clone, Debug)]
 enum Piece {
     Text(String),
-    Hole(String),
+    Placeholder(String),
 }
 
 /// An invalid template.
@@ -52,38 +53,44 @@ pub enum ParseTemplateError {
     #[error(
         "a part of the path is empty, `.` or `..`: write a path relative to the export folder, such as {{yyyy}}/{{name}}"
     )]
-    TemporaryFile,
+    /// A component of the path is empty, `.` or `..`, so the path could lead out of the folder.
+    InvalidComponent,
 }
 
 impl FromStr for Template {
     type Err = ParseTemplateError;
 
     fn from_str(text: &str) -> Result<Template, ParseTemplateError> {
-        let parts = text.split(std::path::is_separator).map(|part| match part {
-            "" | "." | ".." => Err(ParseTemplateError::TemporaryFile),
-            part => pieces(part),
-        });
-        let parts = parts.collect::<Result<_, _>>()?;
+        let components = text
+            .split(std::path::is_separator)
+            .map(|component| match component {
+                "" | "." | ".." => Err(ParseTemplateError::InvalidComponent),
+                component => pieces(component),
+            });
+        let components = components.collect::<Result<_, _>>()?;
         let text = text.to_owned();
         Ok(Template {
             text,
-            parts,
+            components,
             has_folders: false,
         })
     }
 }
 
-fn pieces(part: &str) -> Result<Vec<Piece>, ParseTemplateError> {
+/// Splits one component of a template into texts and placeholders.
+fn pieces(component: &str) -> Result<Vec<Piece>, ParseTemplateError> {
     let mut pieces = Vec::new();
-    let mut rest = part;
-    while let Some((text, behind)) = rest.split_once('{') {
-        let (hole, behind) = behind.split_once('}').ok_or(ParseTemplateError::Open)?;
-        if !HOLES.contains(&hole) {
-            return Err(ParseTemplateError::Hole(hole.chars().take(40).collect()));
+    let mut rest = component;
+    while let Some((text, following)) = rest.split_once('{') {
+        let (placeholder, following) = following.split_once('}').ok_or(ParseTemplateError::Open)?;
+        if !PLACEHOLDERS.contains(&placeholder) {
+            return Err(ParseTemplateError::Hole(
+                placeholder.chars().take(40).collect(),
+            ));
         }
         pieces.push(Piece::Text(text.to_owned()));
-        pieces.push(Piece::Hole(hole.to_owned()));
-        rest = behind;
+        pieces.push(Piece::Placeholder(placeholder.to_owned()));
+        rest = following;
     }
     pieces.push(Piece::Text(rest.to_owned()));
     Ok(pieces)
@@ -93,14 +100,14 @@ impl Default for Template {
     fn default() -> Self {
         Self {
             text: TEMPLATE.to_owned(),
-            parts: vec![pieces(TEMPLATE).unwrap_or_default()],
+            components: vec![pieces(TEMPLATE).unwrap_or_default()],
             has_folders: false,
         }
     }
 }
 
 impl Template {
-    /// Each photo has its own name, in the folders in which it was found.
+    /// The template that gives each photo its own name, below the folders in which it was found.
     pub fn as_found() -> Self {
         Self {
             has_folders: true,
@@ -113,42 +120,45 @@ impl Template {
         self.text.contains("{album}")
     }
 
-    /// The path of a photo relative to the export folder. From the second photo with the same path
-    /// on, `number` is part of the name.
+    /// The path of a photo relative to the export folder. A `number` above 1 is added to the file name, as in
+    /// `IMG_1 (2).JPG`.
     pub(crate) fn path(&self, photo: &PhotoFile, album: &str, number: u32) -> PathBuf {
         let folders = photo
             .folder
             .split('/')
             .filter(|name| self.has_folders && !name.is_empty());
-        let mut path = PathBuf::from_iter(folders.map(|name| name_of(name, 1, "_")));
-        for (at, part) in (1..).zip(&self.parts) {
+        let mut path = PathBuf::from_iter(folders.map(|name| safe_name(name, 1, "_")));
+        for (position, component) in (1..).zip(&self.components) {
             let mut name = String::new();
-            for piece in part {
+            for piece in component {
                 match piece {
                     Piece::Text(text) => name.push_str(text),
-                    Piece::Hole(hole) => name.push_str(&filled(hole, photo, album)),
+                    Piece::Placeholder(placeholder) => {
+                        name.push_str(&placeholder_value(placeholder, photo, album))
+                    }
                 }
             }
-            let last = at == self.parts.len();
+            let is_file_name = position == self.components.len();
             // A folder whose name would be empty is left out.
-            if !last && name.trim().is_empty() {
+            if !is_file_name && name.trim().is_empty() {
                 continue;
             }
-            let number = if last { number } else { 1 };
-            path.push(name_of(&name, number, &photo.id.to_string()));
+            let number = if is_file_name { number } else { 1 };
+            path.push(safe_name(&name, number, &photo.id.to_string()));
         }
         path
     }
 }
 
-fn filled(hole: &str, photo: &PhotoFile, album: &str) -> String {
+/// The value of a placeholder for a photo.
+fn placeholder_value(placeholder: &str, photo: &PhotoFile, album: &str) -> String {
     let taken = photo.taken_at.to_string();
     let day = |range: std::ops::Range<usize>| taken.get(range).unwrap_or("0").to_owned();
     let (stem, ext) = match photo.name.rsplit_once('.') {
         Some((stem, ext)) if !stem.is_empty() => (stem, ext),
         _ => (photo.name.as_str(), ""),
     };
-    match hole {
+    match placeholder {
         "name" => photo.name.clone(),
         "stem" => stem.to_owned(),
         "ext" => ext.to_owned(),
@@ -161,12 +171,16 @@ fn filled(hole: &str, photo: &PhotoFile, album: &str) -> String {
     }
 }
 
-/// A file name that is valid on every file system and contains no path separators.
-fn name_of(text: &str, number: u32, id: &str) -> String {
-    let odd = |c: char| c.is_control() || "/\\:*?\"<>|".contains(c);
-    let plain: String = text.chars().map(|c| if odd(c) { '_' } else { c }).collect();
+/// Makes `text` a file name that is valid on every file system and contains no path separators, and adds `number`
+/// unless it is 1. `fallback` is the name if nothing of `text` remains.
+fn safe_name(text: &str, number: u32, fallback: &str) -> String {
+    let is_forbidden = |c: char| c.is_control() || "/\\:*?\"<>|".contains(c);
+    let plain: String = text
+        .chars()
+        .map(|c| if is_forbidden(c) { '_' } else { c })
+        .collect();
     let plain = plain.trim().trim_end_matches('.').trim_start_matches('.');
-    let plain = if plain.is_empty() { id } else { plain };
+    let plain = if plain.is_empty() { fallback } else { plain };
     let plain = &*if kinfolio_common::platform::is_reserved_name(plain) {
         format!("_{plain}")
     } else {
@@ -176,7 +190,7 @@ fn name_of(text: &str, number: u32, id: &str) -> String {
         Some((stem, ext)) if ext.len() <= 16 => (stem, format!(".{ext}")),
         _ => (plain, String::new()),
     };
-    // The number goes before all that tells the files of one photo apart: `PXL_1.MP.jpg` has the video `PXL_1.MP`.
+    // `PXL_1.MP.jpg` has the video `PXL_1.MP`. The number goes before `.MP`, so that the two names still match.
     let (stem, ext) = match stem.strip_suffix(".MP") {
         Some(stem) => (stem, format!(".MP{ext}")),
         None => (stem, ext),
@@ -198,7 +212,7 @@ mod tests {
     #[test]
     fn file_names_are_sanitised_and_cannot_escape_the_folder() {
         let check = |text: &str, number, expect: &str| {
-            assert_eq!(name_of(text, number, "1a2b"), expect, "{text}");
+            assert_eq!(safe_name(text, number, "1a2b"), expect, "{text}");
         };
         check("IMG_1.JPG", 1, "IMG_1.JPG");
         check("IMG_1.JPG", 2, "IMG_1 (2).JPG");
@@ -211,7 +225,7 @@ mod tests {
         check(".hidden", 1, "hidden");
         check("Con", 1, "_Con");
         check("aux.MP.jpg", 2, "_aux (2).MP.jpg");
-        assert!(name_of(&"ä".repeat(300), 12, "x").len() < 240);
+        assert!(safe_name(&"ä".repeat(300), 12, "x").len() < 240);
     }
 
     #[test]

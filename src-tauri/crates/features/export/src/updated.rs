@@ -1,13 +1,18 @@
-//! Folders that this device keeps up to date: all originals with sidecars, readable without Kinfolio. Hidden and
-//! trashed photos are not in them, nor the files that may contain a hidden one.
-//! The list is this device's own, because paths mean nothing on others.
+//! Folders that this device keeps up to date (`kinfolio export --keep-updated`). Such a folder has all originals with
+//! sidecars, and is usable without Kinfolio. Hidden and trashed photos are not in it, nor are files that may contain a
+//! hidden photo.
+//!
+//! This module has the list of folders and the worker. The list belongs to this device, because paths mean nothing on
+//! other devices. `updated/tree.rs` updates one folder, and `updated/own_files.rs` knows which files there may be
+//! deleted.
 //!
 //! These rules hold for the files in a folder:
 //!
-//! - Undated photos go by the times of their files.
-//! - A file that somebody has changed stays for good. If its size differs, the original is written again.
+//! - An undated photo is filed under the time of its file.
+//! - A file that somebody has changed is never deleted. If its size differs, the original is written again under
+//!   another name.
 //! - A file that somebody has deleted is written again when its photo changes, or after the next start.
-//! - If another file has the name, it stays, and the photo gets a number.
+//! - If another file has the name, that file stays, and the photo gets a number.
 //! - A second device does not touch the files of the first. It reports each sidecar that lacks a change.
 //! - If the folder's list of files is gone, the folder is reported as missing. Choosing it again treats the list as
 //!   damaged, so the files are hashed once, and those of an earlier export are taken over too.
@@ -39,7 +44,7 @@ use tree::Tree;
 pub const BY_DATE: &str = "{yyyy}/{yyyy}-{mm}/{name}";
 
 /// The pause before a missing disk is looked for, and before photos that failed are tried again.
-const RETRY: Duration = Duration::from_secs(60);
+const RETRY_INTERVAL: Duration = Duration::from_secs(60);
 
 /// A folder to keep up to date.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -50,28 +55,31 @@ pub struct Folder {
     pub template: String,
 }
 
-/// How far a folder is.
+/// How far the update of a folder has come.
 #[derive(Clone, Debug, Default)]
 pub struct Status {
     /// The photos that still have to be looked at or written.
     pub waiting: u64,
-    /// Why some could not be written.
+    /// Why some photos could not be written.
     pub trouble: Option<Trouble>,
 }
 
+/// The state of all updated folders of one open library.
 #[derive(Default)]
 pub(crate) struct State {
-    /// Locked while a folder or the list is changed.
+    /// The folders that this process has opened. The lock is held while a folder or the list of folders is changed.
     trees: tokio::sync::Mutex<BTreeMap<PathBuf, Tree>>,
+    /// The last status of each folder. It has its own lock, so that reading it never waits for an update.
     statuses: Mutex<BTreeMap<PathBuf, Status>>,
-    added: watch::Sender<()>,
+    /// Wakes the worker when the list of folders changes.
+    list_changed: watch::Sender<()>,
 }
 
 fn list_file(layout: &Layout) -> StateFile<Vec<Folder>> {
     StateFile::json(layout.updated_folders())
 }
 
-/// The folders. They have no status until this process has looked at them.
+/// The folders that this device keeps up to date. A folder has no status until this process has looked at it.
 ///
 /// # Errors
 /// The list cannot be read.
@@ -94,16 +102,17 @@ pub async fn add(exporter: &Exporter, folder: Folder) -> Result<()> {
         .template
         .parse::<Template>()
         .map_err(ExportError::from)?;
-    let here = exporter.clone();
+    let owned_exporter = exporter.clone();
     let path = folder.path.clone();
     let prepare = move || {
         let create = || {
+            // The folder may not exist yet, so its nearest existing ancestor tells whether it is inside the library.
             let existing = path
                 .ancestors()
                 .find_map(|above| fs::canonicalize(above).ok());
             if existing
                 .unwrap_or_default()
-                .starts_with(fs::canonicalize(here.layout().root())?)
+                .starts_with(fs::canonicalize(owned_exporter.layout().root())?)
             {
                 Err(io::Error::other("it is part of the library"))
             } else {
@@ -114,10 +123,13 @@ pub async fn add(exporter: &Exporter, folder: Folder) -> Result<()> {
             path: path.clone(),
             source,
         })?;
-        if list(&here)?.iter().any(|(_, known)| known.path == path) {
-            return OwnFiles::begin_again(&path, here.device());
+        if list(&owned_exporter)?
+            .iter()
+            .any(|(_, known)| known.path == path)
+        {
+            return OwnFiles::recreate_list(&path, owned_exporter.device());
         }
-        OwnFiles::begin(&path, here.device())
+        OwnFiles::create_list(&path, owned_exporter.device())
     };
     exporter.tasks().blocking(prepare).await?;
     replace(exporter, &folder.path.clone(), Some(folder)).await
@@ -131,26 +143,31 @@ pub async fn remove(exporter: &Exporter, path: &Path) -> Result<()> {
     replace(exporter, path, None).await
 }
 
-async fn replace(exporter: &Exporter, path: &Path, with: Option<Folder>) -> Result<()> {
+/// Removes the folder at `path` from the list, under any spelling of its path, and adds `replacement` if there is one.
+async fn replace(exporter: &Exporter, path: &Path, replacement: Option<Folder>) -> Result<()> {
     let state = &exporter.state.updated;
     let file = list_file(exporter.layout());
     let mut trees = state.trees.lock().await;
-    let mut all = file.read()?.unwrap_or_default();
-    let real = fs::canonicalize(path).ok();
+    let mut folders = file.read()?.unwrap_or_default();
+    let canonical = fs::canonicalize(path).ok();
     let is_same = |folder: &mut Folder| {
-        folder.path == path || real.is_some() && fs::canonicalize(&folder.path).ok() == real
+        folder.path == path
+            || canonical.is_some() && fs::canonicalize(&folder.path).ok() == canonical
     };
-    let old: Vec<_> = all.extract_if(.., is_same).collect();
-    if old.is_empty() && with.is_none() {
+    let old: Vec<_> = folders.extract_if(.., is_same).collect();
+    if old.is_empty() && replacement.is_none() {
         return Err(ExportError::LeftAlone(path.to_owned(), messages::NOT_UPDATED).into());
     }
-    all.extend(with);
-    exporter.tasks().blocking(move || file.write(&all)).await?;
+    folders.extend(replacement);
+    exporter
+        .tasks()
+        .blocking(move || file.write(&folders))
+        .await?;
     for folder in old {
         trees.remove(&folder.path);
         state.statuses.lock().remove(&folder.path);
     }
-    state.added.send_replace(());
+    state.list_changed.send_replace(());
     Ok(())
 }
 
@@ -159,17 +176,18 @@ async fn replace(exporter: &Exporter, path: &Path, with: Option<Folder>) -> Resu
 /// # Errors
 /// The list cannot be read.
 pub async fn update(exporter: &Exporter) -> Result<()> {
+    // Hidden photos are unknown to this handle, so they are never written.
     let (exporter, state) = (&exporter.showing_hidden(false), &exporter.state.updated);
     state.trees.lock().await.values_mut().for_each(Tree::retry);
-    let mut is_more = true;
-    while std::mem::take(&mut is_more) {
-        // The list can be changed between the steps.
+    let mut has_more_work = true;
+    while std::mem::take(&mut has_more_work) {
+        // The lock is released after one step of each folder, so that people can change the list during a long update.
         let mut trees = state.trees.lock().await;
         for (_, folder) in list(exporter)? {
             let known = trees.remove(&folder.path);
             let status = match Tree::step(known, exporter, &folder).await {
                 Ok(tree) => {
-                    is_more |= tree.has_more();
+                    has_more_work |= tree.has_more();
                     trees.entry(folder.path.clone()).or_insert(tree).status()
                 }
                 Err(error) => Status {
@@ -188,6 +206,7 @@ pub fn start(exporter: &Exporter) {
     worker::start(exporter, UpdatingFolders);
 }
 
+/// The worker that calls [`update`] after changes in the catalogue, and every [`RETRY_INTERVAL`].
 struct UpdatingFolders;
 
 impl Worker<Exporter> for UpdatingFolders {
@@ -197,7 +216,7 @@ impl Worker<Exporter> for UpdatingFolders {
     const COLLECT: Duration = Duration::from_secs(2);
 
     fn own_changes(exporter: &Exporter) -> Option<watch::Receiver<()>> {
-        Some(exporter.state.updated.added.subscribe())
+        Some(exporter.state.updated.list_changed.subscribe())
     }
 
     async fn round(&mut self, exporter: &Exporter) -> Result<Next> {
@@ -206,6 +225,6 @@ impl Worker<Exporter> for UpdatingFolders {
         }
         exporter.tasks().after_first_photos().await;
         update(exporter).await?;
-        Ok(Next::Within(RETRY))
+        Ok(Next::Within(RETRY_INTERVAL))
     }
 }

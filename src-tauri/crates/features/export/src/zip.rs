@@ -1,10 +1,12 @@
-//! Streams copies as one ZIP file. Photos do not shrink, so they are stored as they are.
+//! Streams copies of photos as one ZIP file, for downloads in a browser and through links. Photos do not shrink, so
+//! they are stored without compression.
 //!
-//! A response cannot report an error once it has begun. So the last file in the ZIP lists what is missing.
+//! A response cannot report an error once it has begun. So the last file in the ZIP lists what is missing, and why.
+//! Without that list, somebody could take an incomplete download for all photos. The reasons are in English.
 //!
-//! The reasons in the list are in English. If a token or link is revoked meanwhile, the remaining files are listed
-//! instead of sent. A file above 16 MiB can then end early, as it can when its PC is switched off, and is listed as
-//! incomplete. Photos that are hidden meanwhile are left out without a trace.
+//! If a token or link is revoked during the download, the remaining files are listed instead of sent. A file above 16
+//! MiB can then end early, as it can when its PC is switched off, and is listed as incomplete. Photos that are hidden
+//! during the download are left out without being listed.
 
 use std::io::{self, Write};
 use std::mem;
@@ -29,27 +31,28 @@ use crate::purpose::Purpose;
 use crate::template::Template;
 use crate::{Exporter, selecting};
 
-/// The name of the list. It sorts before the photos.
-const LIST: &str = "! Missing files.txt";
+/// The name of the list of missing files. The `!` makes it sort before the photos.
+const MISSING_LIST_NAME: &str = "! Missing files.txt";
 
-/// This much of a file is read before any of it is sent, so that a photo is either complete or left out.
+/// This much of a file is read before any of it is sent, so that a file up to this size is either complete or left out.
 const READ_AHEAD_BYTES: usize = 16 << 20;
 
-/// The times that a ZIP can have, in Unix seconds: from 1980 to 2100.
-const TIMES: (i64, i64) = (315_576_000, 4_102_444_800);
+/// The range to which the times of files are clamped, in Unix seconds: from 1980, when ZIP's dates begin, to 2100.
+const TIME_RANGE: (i64, i64) = (315_576_000, 4_102_444_800);
 
 /// Somebody's right to a download, which can end while it runs.
 pub trait Permit: Send + Sync + 'static {
-    /// Whether it still holds.
+    /// Whether the token or link is still valid.
     fn is_valid(&self) -> bool;
 
-    /// Whether it still includes this photo. Nothing is said about one that it does not include.
+    /// Whether the download may still include this photo. An excluded photo is not even named in the list of missing
+    /// files.
     fn includes(&self, _id: FileHash) -> impl Future<Output = Result<bool>> + Send {
         async { Ok(true) }
     }
 }
 
-/// The ZIP. It is made as fast as it is read, and no longer once it is dropped.
+/// Streams the ZIP. A task produces it only as fast as the stream is read, and stops when the stream is dropped.
 pub fn zip(
     exporter: &Exporter,
     photos: Selection,
@@ -68,11 +71,11 @@ pub fn zip(
             buffer,
             sender: sender.clone(),
         },
-        list: String::new(),
+        missing_list: String::new(),
     };
     let task = exporter.tasks().spawn(async move {
         tokio::select! {
-            ended = zip.all(photos) => ended,
+            ended = zip.write_all_photos(photos) => ended,
             () = sender.closed() => Ok(()),
             () = closing.cancelled() => Err(io::ErrorKind::ConnectionAborted.into()),
         }
@@ -87,27 +90,30 @@ pub fn zip(
     pieces.boxed()
 }
 
+/// The state of the task that writes one ZIP.
 struct Zip<P> {
     exporter: Exporter,
     purpose: Purpose,
     permit: P,
     archive: ZipArchiveWriter<Buffer>,
     output: Output,
-    list: String,
+    /// The text of the list of missing files so far.
+    missing_list: String,
 }
 
 impl<P: Permit> Zip<P> {
-    async fn all(mut self, photos: Selection) -> io::Result<()> {
+    /// Writes all photos, then the list of missing files if there are any, and then the ZIP's directory.
+    async fn write_all_photos(mut self, photos: Selection) -> io::Result<()> {
         let mut names = Names::default();
         let template = Template::default();
-        names.take(Path::new(LIST));
+        names.take(Path::new(MISSING_LIST_NAME));
         for files in selecting::photos(&self.exporter, photos, self.purpose)
             .await
             .map_err(io::Error::other)?
         {
             let mut copies = Vec::new();
             for id in files {
-                copies.extend(self.copy(id).await.map_err(io::Error::other)?);
+                copies.extend(self.make_copy(id).await.map_err(io::Error::other)?);
             }
             let paths = names.assign(
                 &copies,
@@ -118,17 +124,23 @@ impl<P: Permit> Zip<P> {
                 self.add(copy, &path.to_string_lossy()).await?;
             }
         }
-        if !self.list.is_empty() {
-            let list = stream::iter([Ok(mem::take(&mut self.list).into())]);
-            self.entry(LIST, kinfolio_environment::now(), list.boxed())
-                .await?;
+        if !self.missing_list.is_empty() {
+            let pieces = stream::iter([Ok(mem::take(&mut self.missing_list).into())]);
+            self.write_entry(
+                MISSING_LIST_NAME,
+                kinfolio_environment::now(),
+                pieces.boxed(),
+            )
+            .await?;
         }
         self.archive.finish().map_err(io::Error::other)?;
         self.output.send().await
     }
 
-    async fn copy(&mut self, id: FileHash) -> Result<Option<PhotoCopy>> {
-        let photo = self.exporter.available(id, self.purpose).await?;
+    /// Makes the copy of one file. Returns `None` if the file is unknown or excluded, or if the copy has failed. Only
+    /// the last case is listed.
+    async fn make_copy(&mut self, id: FileHash) -> Result<Option<PhotoCopy>> {
+        let photo = self.exporter.available_record(id, self.purpose).await?;
         let (Some(photo), true) = (photo, self.permit.includes(id).await?) else {
             return Ok(None);
         };
@@ -139,31 +151,34 @@ impl<P: Permit> Zip<P> {
             Err(ExportError::AccessEnded.into())
         };
         Ok(made
-            .inspect_err(|error| self.note(&name, "missing", error))
+            .inspect_err(|error| self.list_problem(&name, "missing", error))
             .ok())
     }
 
+    /// Adds a copy to the ZIP, or lists it as missing if its start cannot be read.
     async fn add(&mut self, mut copy: PhotoCopy, name: &str) -> io::Result<()> {
         match read_ahead(&self.exporter, &copy).await {
             Ok(pieces) => {
-                self.entry(name, copy.file_time(&self.exporter), pieces)
+                self.write_entry(name, copy.file_time(&self.exporter), pieces)
                     .await?;
             }
-            Err(error) => self.note(name, "missing", &error),
+            Err(error) => self.list_problem(name, "missing", &error),
         }
         if let Some(warning) = copy.warning.take() {
-            self.note(name, "smaller", &warning.into());
+            self.list_problem(name, "smaller", &warning.into());
         }
         Ok(())
     }
 
-    async fn entry(
+    /// Writes one entry of the ZIP. If `pieces` fails or the permit ends midway, the entry ends early and is listed as
+    /// incomplete.
+    async fn write_entry(
         &mut self,
         name: &str,
         time: jiff::Timestamp,
         mut pieces: Pieces,
     ) -> io::Result<()> {
-        let time = UtcDateTime::from_unix(time.as_second().clamp(TIMES.0, TIMES.1));
+        let time = UtcDateTime::from_unix(time.as_second().clamp(TIME_RANGE.0, TIME_RANGE.1));
         let file = self
             .archive
             .new_file(name)
@@ -172,7 +187,7 @@ impl<P: Permit> Zip<P> {
         let (entry, config) = file.start().map_err(io::Error::other)?;
         let mut writer = config.wrap(entry);
         let mut sent = 0;
-        let fault = loop {
+        let failure = loop {
             match pieces.try_next().await {
                 Ok(Some(_)) if sent > READ_AHEAD_BYTES && !self.permit.is_valid() => {
                     break Some(ExportError::AccessEnded.into());
@@ -189,14 +204,15 @@ impl<P: Permit> Zip<P> {
             .finish()
             .and_then(|(entry, sums)| entry.finish(sums))
             .map_err(io::Error::other)?;
-        if let Some(error) = fault {
-            self.note(name, "incomplete", &error);
+        if let Some(error) = failure {
+            self.list_problem(name, "incomplete", &error);
         }
         Ok(())
     }
 
-    fn note(&mut self, name: &str, state: &str, error: &LibraryError) {
-        // The other reasons name photos, devices and folders of the household.
+    /// Adds a line to the list of missing files.
+    fn list_problem(&mut self, name: &str, state: &str, error: &LibraryError) {
+        // Other reasons can name photos, devices and folders of the household, which visitors must not see.
         let is_neutral = matches!(
             error.of_feature(),
             Some(ExportError::AccessEnded | ExportError::FirstFrame | ExportError::Smaller { .. })
@@ -207,13 +223,14 @@ impl<P: Permit> Zip<P> {
             "it is not available right now: try again later, or tell the person who shared it"
                 .to_owned()
         };
-        self.list
+        self.missing_list
             .push_str(&format!("{name} is {state}, because {reason}\r\n"));
     }
 }
 
 type Pieces = stream::BoxStream<'static, Result<Bytes>>;
 
+/// The bytes of a copy, of which the first [`READ_AHEAD_BYTES`] have already been read without an error.
 async fn read_ahead(exporter: &Exporter, copy: &PhotoCopy) -> Result<Pieces> {
     let mut pieces = copy.pieces(exporter).await?.fuse();
     let mut ahead = Vec::new();
@@ -227,13 +244,14 @@ async fn read_ahead(exporter: &Exporter, copy: &PhotoCopy) -> Result<Pieces> {
     Ok(stream::iter(ahead).chain(pieces).boxed())
 }
 
-/// Passes on what the archive has written, and waits for the reader.
+/// Connects the ZIP writer, which writes synchronously into `buffer`, with the asynchronous stream.
 struct Output {
     buffer: Buffer,
     sender: mpsc::Sender<Bytes>,
 }
 
 impl Output {
+    /// Sends what the ZIP writer has written so far. Waits if the stream's reader is behind.
     async fn send(&self) -> io::Result<()> {
         let piece = mem::take(&mut *self.buffer.0.lock());
         self.sender
@@ -243,6 +261,7 @@ impl Output {
     }
 }
 
+/// The bytes that are written and not sent yet. Clones share them.
 #[derive(Clone, Default)]
 struct Buffer(Arc<Mutex<Vec<u8>>>);
 

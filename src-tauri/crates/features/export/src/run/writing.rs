@@ -1,4 +1,9 @@
-//! Writes a copy and its sidecar into the folder of an export.
+//! Writes a copy and its sidecar into the folder of an export. `run.rs` has already chosen the paths, and checked that
+//! the files there may be replaced.
+//!
+//! The details of a photo go into the file itself if that was asked for and the format allows it, and otherwise into a
+//! sidecar. A sidecar that another program has written or changed is never replaced, because it may hold somebody's
+//! work, such as Lightroom's develop settings.
 
 use std::fs;
 use std::path::Path;
@@ -10,29 +15,39 @@ use kinfolio_core::error::{IoContext, LibraryError, Result};
 
 use super::{Destination, Export};
 use crate::copy::{Content, PhotoCopy};
-use crate::details::{Details, is_another_programs, with_ending};
+use crate::details::{Details, is_foreign_sidecar, with_ending};
 use crate::disk::{expect_disk, set_time, write_error};
 use crate::error::ExportError;
 use crate::existing::{Existing, embedded_kind};
-use crate::part::TemporaryFile;
+use crate::temporary_file::TemporaryFile;
 
 impl Export<'_> {
-    pub(super) async fn write(&mut self, copy: &PhotoCopy, places: &[&Destination]) -> Result<()> {
+    /// Writes a copy to each of its destinations: one, or one for each album.
+    pub(super) async fn write(
+        &mut self,
+        copy: &PhotoCopy,
+        destinations: &[&Destination],
+    ) -> Result<()> {
         let details = self.details(copy).await?;
         let photo = &copy.photo;
         let embeds = self.request.embed && matches!(copy.content, Content::Original);
-        for place in places {
-            self.prepare(place, photo.size).await?;
+        for destination in destinations {
+            self.prepare(destination, photo.size).await?;
+            // A file with the bytes of the original stays as it is, so it gets a sidecar instead.
             let embedded = match details
                 .clone()
-                .filter(|_| embeds && place.existing != Existing::Same)
+                .filter(|_| embeds && destination.existing != Existing::Same)
             {
                 Some(mut details) => {
                     let corrects =
-                        self.request.update_exif || place.existing == Existing::Corrected;
+                        self.request.update_exif || destination.existing == Existing::Corrected;
                     details.now.copy_kind = embedded_kind(self.request.purpose, corrects);
-                    self.unless_stopped(copy.embedding(self.exporter, details, corrects))
-                        .await?
+                    self.unless_stopped(copy.with_embedded_details(
+                        self.exporter,
+                        details,
+                        corrects,
+                    ))
+                    .await?
                 }
                 None => None,
             };
@@ -41,12 +56,12 @@ impl Export<'_> {
                 Content::Original | Content::Video(_) => embeds && embedded.is_none(),
             };
             let is_written = embedded.is_some()
-                || matches!(place.existing, Existing::Nothing | Existing::Outdated);
+                || matches!(destination.existing, Existing::Nothing | Existing::Outdated);
             if is_written {
-                self.file(copy, embedded, place).await?;
+                self.write_file(copy, embedded, destination).await?;
             }
             if self.request.file_times || is_written && copy.is_dated_by_file() {
-                let path = place.path.clone();
+                let path = destination.path.clone();
                 let time = copy.file_time(self.exporter);
                 if !self
                     .exporter
@@ -59,12 +74,14 @@ impl Export<'_> {
                 }
             }
             let Some(details) = &details else { continue };
-            // The sidecar of an original that was here before would crop a drawn copy a second time.
-            let is_stale = is_written
+            // A drawn copy may have replaced an earlier export whose sidecar is still there. That sidecar is written
+            // again, because its adjustments would crop the drawn copy a second time.
+            let has_stale_sidecar = is_written
                 && matches!(copy.content, Content::Drawn(_))
-                && tokio::fs::metadata(&place.sidecar).await.is_ok();
-            if self.request.sidecars || needs_sidecar || is_stale {
-                self.sidecar(copy, details.clone(), &place.sidecar).await?;
+                && tokio::fs::metadata(&destination.sidecar).await.is_ok();
+            if self.request.sidecars || needs_sidecar || has_stale_sidecar {
+                self.write_sidecar(copy, details.clone(), &destination.sidecar)
+                    .await?;
             }
             if embeds && needs_sidecar && self.request.update_exif && details.are_corrected() {
                 self.progress
@@ -78,7 +95,7 @@ impl Export<'_> {
         Ok(())
     }
 
-    /// What is written into a copy or beside it.
+    /// The details to write into a copy or beside it. Returns `None` if there are none to write.
     async fn details(&self, copy: &PhotoCopy) -> Result<Option<Details>> {
         let photo = &copy.photo;
         let request = &self.request;
@@ -95,17 +112,17 @@ impl Export<'_> {
         }
     }
 
-    /// Creates the folder. Once the disk was full, files that are too large are skipped, while smaller ones may still
-    /// fit.
-    async fn prepare(&self, place: &Destination, size: u64) -> Result<()> {
+    /// Checks that the disk is still there, and creates the folder. Once the disk has been full, a file that is too
+    /// large fails here without being written, while smaller files may still fit.
+    async fn prepare(&self, destination: &Destination, size: u64) -> Result<()> {
         let to = self.request.to.clone();
-        let path = place.path.clone();
+        let path = destination.path.clone();
         let device = self.device;
-        let measures = self.is_full && place.existing != Existing::Same;
+        let checks_space = self.was_disk_full && destination.existing != Existing::Same;
         let prepare = move || {
             expect_disk(&to, device)?;
             // If the free space cannot be measured, the write itself will fail.
-            if measures && fs4::available_space(&to).is_ok_and(|room| room < size) {
+            if checks_space && fs4::available_space(&to).is_ok_and(|room| room < size) {
                 return Err(LibraryError::DiskFull { path: to });
             }
             let folder = path.parent().unwrap_or(&to);
@@ -114,31 +131,32 @@ impl Export<'_> {
         self.exporter.tasks().blocking(prepare).await
     }
 
-    /// Creates the file first: if that fails, the original need not be downloaded.
-    async fn file(
+    /// Writes the copy itself, or the `embedded` bytes if there are any. The temporary file is created first: if that
+    /// fails, the original need not be downloaded.
+    async fn write_file(
         &mut self,
         copy: &PhotoCopy,
         embedded: Option<Bytes>,
-        place: &Destination,
+        destination: &Destination,
     ) -> Result<()> {
-        let failed = |source| write_error(&place.path, source);
-        let mut part = self.part(&place.path).await?;
+        let failed = |source| write_error(&destination.path, source);
+        let mut file = self.temporary_file(&destination.path).await?;
         let mut pieces = match embedded {
             Some(bytes) => stream::iter([Ok(bytes)]).boxed(),
             None => self.unless_stopped(copy.pieces(self.exporter)).await?,
         };
         while let Some(piece) = self.unless_stopped(pieces.try_next()).await? {
-            part.write(&piece).await.map_err(failed)?;
-            if matches!(place.existing, Existing::Nothing | Existing::Outdated) {
+            file.write(&piece).await.map_err(failed)?;
+            if matches!(destination.existing, Existing::Nothing | Existing::Outdated) {
                 self.progress.change(|job| job.bytes += piece.len() as u64);
             }
         }
-        if place.existing != Existing::Nothing {
-            return part.put(&place.path).await.map_err(failed);
+        if destination.existing != Existing::Nothing {
+            return file.put(&destination.path).await.map_err(failed);
         }
-        part.put_new(&place.path).await.map_err(failed)?;
-        if place.is_displaced {
-            let name = place
+        file.put_new(&destination.path).await.map_err(failed)?;
+        if destination.is_displaced {
+            let name = destination
                 .path
                 .file_name()
                 .unwrap_or_default()
@@ -153,13 +171,19 @@ impl Export<'_> {
         Ok(())
     }
 
-    /// A sidecar from another program is kept. One that was imported damaged is written beside the new one.
-    async fn sidecar(&mut self, copy: &PhotoCopy, mut details: Details, path: &Path) -> Result<()> {
-        let looked = path.to_owned();
+    /// Writes the sidecar, unless another program's sidecar is at `path`. If the imported sidecar was damaged, it is
+    /// written beside the new one with the ending `.damaged`.
+    async fn write_sidecar(
+        &mut self,
+        copy: &PhotoCopy,
+        mut details: Details,
+        path: &Path,
+    ) -> Result<()> {
+        let owned_path = path.to_owned();
         if self
             .exporter
             .tasks()
-            .blocking(move || Ok(is_another_programs(&looked)))
+            .blocking(move || Ok(is_foreign_sidecar(&owned_path)))
             .await?
         {
             self.progress.change(|job| job.sidecars_left += 1);
@@ -167,28 +191,29 @@ impl Export<'_> {
                 .warn(copy.photo.id, &copy.photo.name, ExportError::SidecarLeft);
             return Ok(());
         }
-        // The name of a raw file's sidecar may not tell which of two photos it belongs to.
-        let is_named = self.request.adobe_names && matches!(copy.content, Content::Original);
-        details.now.original = is_named.then_some(copy.photo.id);
+        // `Nikon.xmp` does not tell by its name which photo it belongs to, so the photo's id is written into it.
+        let names_its_photo = self.request.adobe_names && matches!(copy.content, Content::Original);
+        details.now.original = names_its_photo.then_some(copy.photo.id);
         let new = details.sidecar();
-        self.small_file(path, new.text.as_bytes()).await?;
-        if let Some(imported) = details.sidecar.filter(|_| new.is_without_imported) {
+        self.write_small_file(path, new.text.as_bytes()).await?;
+        if let Some(imported) = details.sidecar.filter(|_| new.was_imported_damaged) {
             let path = with_ending(path, ".damaged");
             if tokio::fs::symlink_metadata(&path).await.is_err() {
-                self.small_file(&path, &imported).await?;
+                self.write_small_file(&path, &imported).await?;
             }
             self.progress.change(|job| job.sidecars_damaged += 1);
         }
         Ok(())
     }
 
-    async fn small_file(&self, path: &Path, bytes: &[u8]) -> Result<()> {
-        let mut part = self.part(path).await?;
-        part.write(bytes).await.doing("write", path)?;
-        part.put(path).await.doing("write", path)
+    async fn write_small_file(&self, path: &Path, bytes: &[u8]) -> Result<()> {
+        let mut file = self.temporary_file(path).await?;
+        file.write(bytes).await.doing("write", path)?;
+        file.put(path).await.doing("write", path)
     }
 
-    async fn part(&self, path: &Path) -> Result<TemporaryFile> {
+    /// Creates a temporary file in the folder of `path`.
+    async fn temporary_file(&self, path: &Path) -> Result<TemporaryFile> {
         let folder = path.parent().unwrap_or(&self.request.to);
         TemporaryFile::create(folder, self.progress.id())
             .await

@@ -1,4 +1,8 @@
-//! Two paths that differ only in upper and lower case are one file on most disks of Windows and macOS.
+//! Handles a path that changes only in upper and lower case, as when the album `italy` is renamed to `Italy`.
+//!
+//! On most disks of Windows and macOS, `italy/a.jpg` and `Italy/a.jpg` are one file. An update would find the new path
+//! already written, and then delete the only file under its old path. `own_files.rs` uses this module to notice that
+//! case, and to rename the file instead.
 
 use std::ffi::OsStr;
 use std::path::Path;
@@ -8,31 +12,32 @@ use kinfolio_common::files;
 
 /// Whether two different paths below `root` lead to the same file, because its disk ignores case.
 ///
-/// The numbers of files cannot tell: some drivers for exFAT give each spelling its own.
-pub(super) fn are_one_file(root: &Path, one: &Path, other: &Path) -> io::Result<bool> {
+/// Comparing inode numbers would not work, because some drivers for exFAT give each spelling its own.
+pub(super) fn are_one_file(root: &Path, first: &Path, second: &Path) -> io::Result<bool> {
     let folded = |path: &Path| -> Vec<String> {
         path.iter()
             .map(|name| name.to_string_lossy().to_uppercase())
             .collect()
     };
-    if one == other
-        || folded(one) != folded(other)
-        || !root.join(one).exists()
-        || !root.join(other).exists()
+    if first == second
+        || folded(first) != folded(second)
+        || !root.join(first).exists()
+        || !root.join(second).exists()
     {
         return Ok(false);
     }
     let mut folder = root.to_owned();
-    for (one, other) in one.iter().zip(other) {
-        if one != other && lists(&folder, one)? && lists(&folder, other)? {
+    for (first, second) in first.iter().zip(second) {
+        // A folder that lists both spellings has two separate entries.
+        if first != second && has_exact_name(&folder, first)? && has_exact_name(&folder, second)? {
             return Ok(false);
         }
-        folder.push(one);
+        folder.push(first);
     }
     Ok(true)
 }
 
-/// Gives such a file and its folders the new spelling.
+/// Renames a file and its folders from the spelling `old` to the spelling `new`.
 pub(super) fn respell(root: &Path, old: &Path, new: &Path) {
     let mut folder = root.to_owned();
     for (old, new) in old.iter().zip(new) {
@@ -44,7 +49,8 @@ pub(super) fn respell(root: &Path, old: &Path, new: &Path) {
     }
 }
 
-fn lists(folder: &Path, name: &OsStr) -> io::Result<bool> {
+/// Whether `folder` has an entry with exactly this spelling.
+fn has_exact_name(folder: &Path, name: &OsStr) -> io::Result<bool> {
     for entry in fs::read_dir(folder)? {
         if entry?.file_name() == name {
             return Ok(true);

@@ -1,4 +1,9 @@
-//! Brings the files of changed photos in one folder up to date. A file goes only after its successor is there.
+//! Updates the files of one folder that is kept up to date. The worker in `updated.rs` calls [`Tree::step`] until no
+//! changed photo is waiting.
+//!
+//! Two rules keep it from losing a photo. When a photo moves to another path, for example after its date was corrected,
+//! the original is written there before the old file is deleted. And the file of a hidden or trashed photo is deleted
+//! only if the library still has a good copy, because the folder may hold the last one.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -16,33 +21,38 @@ use parking_lot::Mutex;
 
 use super::own_files::OwnFiles;
 use super::{Folder, Status};
-use crate::details::{Details, beside};
+use crate::details::{Details, sidecar_path};
 use crate::disk::{set_time, write_error};
 use crate::names::Names;
-use crate::part::TemporaryFile;
+use crate::temporary_file::TemporaryFile;
 use crate::{ExportError, ExportId, Exporter, Purpose, Template, copy, messages};
 
-/// Photos in one step.
-const STEP: usize = 32;
+/// The most photos that one step updates.
+const PHOTOS_PER_STEP: usize = 32;
 
+/// The state of one updated folder between steps.
 pub(super) struct Tree {
     root: PathBuf,
     template: Template,
     own: Arc<Mutex<OwnFiles>>,
+    /// How far the changes of the catalogue have been read.
     position: Position,
-    /// Whether the library had hidden photos then.
+    /// Whether the library had hidden photos at `position`.
     had_hidden: bool,
+    /// The files that have changed, and are not updated yet.
     waiting: BTreeSet<FileHash>,
+    /// The files whose update has failed, until [`Tree::retry`].
     failed: BTreeMap<FileHash, Trouble>,
-    /// Sidecars that lack a change of their photo, and are not ours to replace.
-    outdated: BTreeMap<FileHash, PathBuf>,
+    /// The sidecars that lack a change of their photo, but must not be replaced, because somebody else wrote or changed
+    /// them.
+    outdated_sidecars: BTreeMap<FileHash, PathBuf>,
 }
 
 impl Tree {
     fn open(exporter: &Exporter, view: &View, folder: Folder) -> Result<Self> {
         let template = folder.template.parse().map_err(ExportError::from)?;
-        let all = exporter.projection().view();
-        let belongs = |id, path: &Path| belongs_at(&all, &template, id, path);
+        let full_view = exporter.projection().view();
+        let belongs = |id, path: &Path| belongs_at(&full_view, &template, id, path);
         let former = former_devices(exporter, view)?;
         let own = OwnFiles::open(&folder.path, exporter.device(), &former, &belongs)?;
         Ok(Self {
@@ -53,43 +63,47 @@ impl Tree {
             had_hidden: false,
             waiting: BTreeSet::new(),
             failed: BTreeMap::new(),
-            outdated: BTreeMap::new(),
+            outdated_sidecars: BTreeMap::new(),
         })
     }
 
-    /// Updates the next photos. A folder that is not `known` yet, or is on another disk now, is compared as a whole.
+    /// Collects the changes in the catalogue, and updates the next few photos. `known` is the state from the last step.
+    /// Without it, or if the disk has changed, the folder is opened again and all photos are compared.
     pub(super) async fn step(
         known: Option<Self>,
         exporter: &Exporter,
         folder: &Folder,
     ) -> Result<Self> {
-        let here = exporter.clone();
+        let owned_exporter = exporter.clone();
         let folder = folder.clone();
-        let look = exporter.read(move |view| {
+        let collect_changes = exporter.read(move |view| {
             let mut tree = match known.filter(|tree| tree.own.lock().expect_disk().is_ok()) {
                 Some(tree) => tree,
-                None => Self::open(&here, view, folder)?,
+                None => Self::open(&owned_exporter, view, folder)?,
             };
-            // That decides about archives and catalogues, whose own records do not change.
+            // Archives and other programs' catalogues may contain a hidden photo, so they are withheld while the
+            // library has any. Their own records do not change then, so all photos are compared again.
             let has_hidden = view.withholds_any()?;
             if std::mem::replace(&mut tree.had_hidden, has_hidden) != has_hidden {
                 tree.position = Position::default();
             }
-            let changed = tree.position.changes(&here, view)?;
+            let changed = tree.position.changes(&owned_exporter, view)?;
             tree.waiting.extend(changed.files);
+            // The list may have photos that the catalogue no longer shows.
             if changed.is_all {
                 tree.waiting.extend(tree.own.lock().photos());
             }
             tree.position = changed.next;
+            // Somebody may have deleted an outdated sidecar to get a new one.
             if tree.waiting.is_empty() {
-                let deleted = tree.outdated.iter();
+                let deleted = tree.outdated_sidecars.iter();
                 let deleted = deleted.filter(|(_, path)| path.symlink_metadata().is_err());
                 tree.waiting.extend(deleted.map(|(id, _)| *id));
             }
             Ok(tree)
         });
-        let mut tree = look.await?;
-        for _ in 0..STEP {
+        let mut tree = collect_changes.await?;
+        for _ in 0..PHOTOS_PER_STEP {
             if let Some(id) = tree.waiting.pop_first()
                 && let Err(error) = tree.update(exporter, id).await
             {
@@ -99,6 +113,7 @@ impl Tree {
         Ok(tree)
     }
 
+    /// Queues the failed files again.
     pub(super) fn retry(&mut self) {
         self.waiting
             .extend(std::mem::take(&mut self.failed).into_keys());
@@ -109,20 +124,20 @@ impl Tree {
     }
 
     pub(super) fn status(&self) -> Status {
-        let outdated = self.outdated.values().next().map(|path| {
+        let outdated_sidecars = self.outdated_sidecars.values().next().map(|path| {
             messages::FOREIGN_SIDECAR
                 .with("path", path.display())
                 .into()
         });
         Status {
-            waiting: (self.waiting.len() + self.failed.len() + self.outdated.len()) as u64,
-            trouble: self.failed.values().next().cloned().or(outdated),
+            waiting: (self.waiting.len() + self.failed.len() + self.outdated_sidecars.len()) as u64,
+            trouble: self.failed.values().next().cloned().or(outdated_sidecars),
         }
     }
 
     /// Updates all files of a photo together, so that they get the same number.
     async fn update(&mut self, exporter: &Exporter, id: FileHash) -> Result<()> {
-        self.outdated.remove(&id);
+        self.outdated_sidecars.remove(&id);
         let own = self.own.clone();
         let template = self.template.clone();
         let plan = exporter.read(move |view| {
@@ -136,12 +151,13 @@ impl Tree {
             Ok((paths(&files, &template, &own.lock()), files))
         });
         let (by_album, files) = plan.await?;
+        // The file no longer belongs in the folder, for example because it is hidden, trashed or replaced by a version.
         if files.iter().all(|file| file.id != id) {
             self.release(exporter, id, |_, _| true).await?;
         }
         for (at, file) in files.into_iter().enumerate() {
             self.waiting.remove(&file.id);
-            self.outdated.remove(&file.id);
+            self.outdated_sidecars.remove(&file.id);
             self.write(
                 exporter,
                 file,
@@ -152,6 +168,8 @@ impl Tree {
         Ok(())
     }
 
+    /// Makes sure that a file and its current sidecar are at each of `paths`, and releases its files at all other
+    /// paths.
     async fn write(
         &mut self,
         exporter: &Exporter,
@@ -163,58 +181,68 @@ impl Tree {
         let sidecar = Details::read(exporter, &photo).await?.sidecar().text;
         let copy = copy::make(exporter, photo, Purpose::Originals).await?;
         for path in &paths {
-            if let Some((mut part, whole)) = self.begin(exporter, id, path, id).await? {
+            if let Some((mut file, full_path)) = self.start_file(exporter, id, path, id).await? {
                 let mut pieces = copy.pieces(exporter).await?;
                 while let Some(piece) = pieces.try_next().await? {
-                    part.write(&piece)
+                    file.write(&piece)
                         .await
-                        .map_err(|error| write_error(&whole, error))?;
+                        .map_err(|error| write_error(&full_path, error))?;
                 }
-                part.put_new(&whole)
+                file.put_new(&full_path)
                     .await
-                    .map_err(|error| write_error(&whole, error))?;
+                    .map_err(|error| write_error(&full_path, error))?;
                 let time = copy.file_time(exporter);
                 exporter
                     .tasks()
-                    .blocking(move || Ok(set_time(&whole, time)))
+                    .blocking(move || Ok(set_time(&full_path, time)))
                     .await?;
             }
         }
         let mut hash = Hash::default();
         hash.update(sidecar.as_bytes());
         let content = hash.id();
-        let sidecars = Vec::from_iter(paths.iter().filter(|_| !is_notes).map(|path| beside(path)));
+        let sidecars = Vec::from_iter(
+            paths
+                .iter()
+                .filter(|_| !is_notes)
+                .map(|path| sidecar_path(path)),
+        );
         self.follow_case(exporter, id, [&paths[..], &sidecars].concat())
             .await?;
+        // The originals are in place now, so files at old paths can go. Outdated sidecars go too, which frees their
+        // paths for the new sidecars.
         let is_current = move |path: &Path, old| {
             paths
                 .iter()
-                .any(|wanted| wanted == path || beside(wanted) == path && old == content)
+                .any(|wanted| wanted == path || sidecar_path(wanted) == path && old == content)
         };
         self.release(exporter, id, move |path, old| !is_current(path, old))
             .await?;
         for path in sidecars {
-            if let Some((mut part, whole)) = self.begin(exporter, id, &path, content).await? {
-                part.write(sidecar.as_bytes())
+            if let Some((mut file, full_path)) =
+                self.start_file(exporter, id, &path, content).await?
+            {
+                file.write(sidecar.as_bytes())
                     .await
-                    .map_err(|error| write_error(&whole, error))?;
-                part.put_new(&whole)
+                    .map_err(|error| write_error(&full_path, error))?;
+                file.put_new(&full_path)
                     .await
-                    .map_err(|error| write_error(&whole, error))?;
+                    .map_err(|error| write_error(&full_path, error))?;
                 continue;
             }
+            // Something is at the sidecar's path. If that is not the current sidecar, the status reports it.
             let own = self.own.clone();
-            let whole = self.root.join(&path);
+            let full_path = self.root.join(&path);
             let is_current = move || Ok(own.lock().is_current(id, &path, content));
             if !exporter.tasks().blocking(is_current).await? {
-                self.outdated.insert(id, whole);
+                self.outdated_sidecars.insert(id, full_path);
             }
         }
         Ok(())
     }
 
-    /// Keeps the files of a photo whose `wanted` paths have changed only in upper and lower case. A file in place keeps
-    /// its path, by which it is protected.
+    /// Keeps the files of a photo whose `wanted` paths have changed only in upper and lower case. A file that was
+    /// imported in place is not renamed, because its path is what protects it from deletion.
     async fn follow_case(
         &self,
         exporter: &Exporter,
@@ -239,8 +267,9 @@ impl Tree {
         exporter.tasks().blocking(follow).await
     }
 
-    /// A file to write, with its whole path. `None` if something is there already.
-    async fn begin(
+    /// Claims `path`, and returns a temporary file to write to, with the full path to move it to. Returns `None` if
+    /// something exists at the path already.
+    async fn start_file(
         &self,
         exporter: &Exporter,
         photo: FileHash,
@@ -248,7 +277,7 @@ impl Tree {
         content: FileHash,
     ) -> Result<Option<(TemporaryFile, PathBuf)>> {
         let own = self.own.clone();
-        let whole = self.root.join(path);
+        let full_path = self.root.join(path);
         let path = path.to_owned();
         if !exporter
             .tasks()
@@ -257,18 +286,20 @@ impl Tree {
         {
             return Ok(None);
         }
-        // The name is always the same, so that a crash leaves at most one file behind, and only until the next one.
+        // The temporary name is always the same for this device, so a crash leaves at most one file behind, and the
+        // next write replaces it.
         let name = ExportId(std::array::from_fn(|at| exporter.device().0[at]));
-        let part = TemporaryFile::replace(&self.root, name).await;
+        let file = TemporaryFile::replace(&self.root, name).await;
         Ok(Some((
-            part.map_err(|error| write_error(&whole, error))?,
-            whole,
+            file.map_err(|error| write_error(&full_path, error))?,
+            full_path,
         )))
     }
 
-    /// Deletes the outdated files of a photo. Its original stays if it may be the last good copy, and so does a
-    /// file that somebody has imported in place. All files of a photo stay if the library does not know it, as after a
-    /// restore from an older backup.
+    /// Deletes the listed files of a photo for which `is_outdated` is true, given their path and their content's hash.
+    ///
+    /// An original stays if it may be the last good copy, and so does a file that somebody has imported in place. All
+    /// files of a photo stay if the library does not know the photo, as after a restore from an older backup.
     async fn release(
         &self,
         exporter: &Exporter,
@@ -276,11 +307,11 @@ impl Tree {
         is_outdated: impl Fn(&Path, FileHash) -> bool + Send + 'static,
     ) -> Result<()> {
         let own = self.own.clone();
-        let all = exporter.showing_hidden(true);
+        let with_hidden = exporter.showing_hidden(true);
         let root = self.root.clone();
         let release = move || {
             let mut own = own.lock();
-            let view = all.view();
+            let view = with_hidden.view();
             if view.photo(&photo)?.is_none() {
                 return Ok(());
             }
@@ -288,9 +319,10 @@ impl Tree {
                 .of(&photo)
                 .into_iter()
                 .filter(|(path, content)| is_outdated(path, *content))
-                .filter(|(path, _)| all.stores().in_place.at(&root.join(path)).is_none())
+                .filter(|(path, _)| with_hidden.stores().in_place.at(&root.join(path)).is_none())
             {
-                if content != photo || can_do_without(&all, &view, photo, &path)? {
+                // A file whose hash is not the photo's id is a sidecar, which can always go.
+                if content != photo || may_delete_original(&with_hidden, &view, photo, &path)? {
                     own.release(photo, &path, content)?;
                 }
             }
@@ -300,28 +332,34 @@ impl Tree {
     }
 }
 
-/// The devices that the household has had, and that keep no folder up to date for it now.
+/// The devices that the household has had, and that no longer keep a folder up to date for it.
 fn former_devices(exporter: &Exporter, view: &View) -> Result<Vec<DeviceId>> {
     let node = exporter.node();
     let members = node.status().members;
     let is_restored = node.is_restored();
     let is_former = |device: &DeviceId| {
-        // A restored device takes the earlier members for lost.
-        *device != exporter.device() && (is_restored || members.iter().all(|one| one.id != *device))
+        // After a restore, all earlier members count as lost.
+        *device != exporter.device()
+            && (is_restored || members.iter().all(|member| member.id != *device))
     };
     let devices = view.devices()?.into_iter().map(|(device, _)| device);
     Ok(devices.filter(is_former).collect())
 }
 
-/// Whether the library has a good copy of an original, or has purged it. Damage is an error, so that this is asked
-/// again after the repair.
-fn can_do_without(exporter: &Exporter, view: &View, id: FileHash, copy: &Path) -> Result<bool> {
+/// Whether the folder's `copy` of an original may be deleted, because the library has a good copy or has purged the
+/// photo. A damaged copy in the library is an error, so that the question is asked again after the repair.
+fn may_delete_original(
+    exporter: &Exporter,
+    view: &View,
+    id: FileHash,
+    copy: &Path,
+) -> Result<bool> {
     let Some(photo) = view.photo(&id)? else {
         return Ok(false);
     };
     let available = crate::substitutes::with_same_picture(exporter, view, id)?;
     if available != id {
-        return can_do_without(exporter, view, available, copy);
+        return may_delete_original(exporter, view, available, copy);
     }
     if !photo.purged
         && exporter.stores().originals.can_read(&id)
@@ -335,8 +373,8 @@ fn can_do_without(exporter: &Exporter, view: &View, id: FileHash, copy: &Path) -
         || !CopyHolders::of(exporter).lacks_copy(view, &id)?)
 }
 
-/// Whether the template gives a file this path, with any number. A purged photo has none, because its file there may be
-/// the last one.
+/// Whether the template gives a file this path, with any number and any of its albums. A purged photo has no path,
+/// because its file in the folder may be the last one, and must not be listed for deletion.
 fn belongs_at(view: &View, template: &Template, id: FileHash, path: &Path) -> Result<bool> {
     let files = view.photos(&view.files_of_photo(&id)?)?;
     let Some(file) = files.iter().find(|file| file.id == id && !file.purged) else {
@@ -358,7 +396,8 @@ fn belongs_at(view: &View, template: &Template, id: FileHash, path: &Path) -> Re
     }))
 }
 
-/// For each album of a photo, the paths of its files.
+/// For each album of a photo, the paths of its files. There is a single list if the template has no `{album}`, or if
+/// the photo is in no album.
 fn paths(files: &[PhotoFile], template: &Template, own: &OwnFiles) -> Vec<Vec<PathBuf>> {
     let mut albums: BTreeSet<_> = files
         .iter()

@@ -1,4 +1,8 @@
-//! A file that is being written. It appears under its name only when it is complete.
+//! Writes a file under a temporary name, and renames it when it is complete and synced.
+//!
+//! If a disk is unplugged during an export, no half-written `IMG_1.JPG` remains that looks like a good copy.
+//! [`TemporaryFile::put_new`] also refuses to replace a file, which keeps an export from overwriting files that are not
+//! its own.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -9,22 +13,23 @@ use tokio::io::AsyncWriteExt;
 
 use crate::ExportId;
 
-/// A file with a temporary name. It is deleted unless it is moved to its place.
+/// A file with a temporary name. It is deleted on drop, unless it was moved to its final path.
 pub(crate) struct TemporaryFile {
     path: PathBuf,
     file: File,
 }
 
 impl TemporaryFile {
-    /// Creates a file in `folder`. Its name contains the export's id, so that it does not overwrite
-    /// anything. An export writes only one file at a time.
+    /// Creates a temporary file in `folder`. Its name contains the export's id, so it does not collide with other
+    /// files. An export must therefore write only one file at a time.
     pub(crate) async fn create(folder: &Path, export: ExportId) -> io::Result<Self> {
         let path = Self::path_in(folder, export);
         let file = File::create_new(&path).await?;
         Ok(Self { path, file })
     }
 
-    /// The same for a writer whose id outlasts a crash.
+    /// Like [`Self::create`], for a writer that has the same id after a crash. A leftover file of that writer is
+    /// deleted first.
     pub(crate) async fn replace(folder: &Path, writer: ExportId) -> io::Result<Self> {
         files::ignore_missing(files::remove_file(Self::path_in(folder, writer)))?;
         Self::create(folder, writer).await
@@ -39,7 +44,7 @@ impl TemporaryFile {
         self.file.write_all(bytes).await
     }
 
-    /// Moves it to its place. No file may exist there.
+    /// Moves the file to `to`. Fails if something exists there.
     pub(crate) async fn put_new(self, to: &Path) -> io::Result<()> {
         match fs::symlink_metadata(to).await {
             Err(error) if error.kind() == io::ErrorKind::NotFound => self.put(to).await,
@@ -48,7 +53,7 @@ impl TemporaryFile {
         }
     }
 
-    /// Moves it to its place, and replaces an existing file.
+    /// Syncs the file and moves it to `to`, replacing an existing file.
     pub(crate) async fn put(mut self, to: &Path) -> io::Result<()> {
         self.file.flush().await?;
         let file = self.file.try_clone().await?.into_std().await;
