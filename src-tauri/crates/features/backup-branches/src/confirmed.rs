@@ -1,19 +1,23 @@
-//! Which branches belong to the holders of the newest recovery key.
+//! Decides which branches belong to the holders of the newest recovery key.
+//!
+//! A household replaces its recovery key when the key is in other hands. A thief with the old key could still restore
+//! as a new device, start an epoch below the replacement, and so become the branch that the next restore follows. Each
+//! member with a newer key therefore *confirms* its own epoch with a proof that only this key can compute. A restore
+//! follows only confirmed epochs, and the work on other branches waits for a person.
 
 use std::collections::BTreeSet;
 
 use kinfolio_backup_store::BackupStore;
 use kinfolio_node::{EpochId, Status};
 
-use super::{Entry, What};
+use super::{Entry, EntryKind};
 
-/// The entry with which this device confirms its epoch. `None` while it has only the first key, or is
-/// no member.
+/// The entry with which this device confirms `epoch`. `None` if the device has only the first key, or is no member.
 pub(super) fn entry(store: &BackupStore, status: &Status, epoch: EpochId) -> Option<Entry> {
     status
         .members
         .iter()
-        .find(|one| one.id == status.device.id)?;
+        .find(|member| member.id == status.device.id)?;
     let epoch = epoch.to_string();
     let proof = store.key_proofs(&epoch).pop()?;
     Some(Entry {
@@ -21,36 +25,41 @@ pub(super) fn entry(store: &BackupStore, status: &Status, epoch: EpochId) -> Opt
         epoch,
         device: status.device.id.to_string(),
         name: status.device.name.clone(),
-        what: What::Confirmed { proof },
+        kind: EntryKind::Confirmed { proof },
     })
 }
 
-/// The epochs that were confirmed with the newest key that has confirmed any. `None` if none was confirmed.
+/// The epochs that have a proof by the newest key that has confirmed any epoch. `None` if no entry has a valid proof.
 pub(crate) fn directly(store: &BackupStore, entries: &[Entry]) -> Option<BTreeSet<String>> {
-    let key_of = |entry: &Entry| match &entry.what {
-        What::Confirmed { proof } => store
+    // Later keys have higher positions.
+    let key_position = |entry: &Entry| match &entry.kind {
+        EntryKind::Confirmed { proof } => store
             .key_proofs(&entry.epoch)
             .iter()
-            .position(|one| one == proof),
+            .position(|valid| valid == proof),
         _ => None,
     };
-    let newest = entries.iter().filter_map(key_of).max()?;
-    let confirmed = entries.iter().filter(|entry| key_of(entry) == Some(newest));
+    let newest = entries.iter().filter_map(key_position).max()?;
+    let confirmed = entries
+        .iter()
+        .filter(|entry| key_position(entry) == Some(newest));
     Some(confirmed.map(|entry| entry.epoch.clone()).collect())
 }
 
-/// The same, with the epochs that lead to them.
-pub(super) fn epochs(store: &BackupStore, entries: &[Entry]) -> Option<BTreeSet<String>> {
+/// The epochs of [`directly`], and all their ancestors.
+pub(super) fn with_ancestors(store: &BackupStore, entries: &[Entry]) -> Option<BTreeSet<String>> {
     let mut epochs = BTreeSet::new();
     for confirmed in directly(store, entries)? {
         let mut next = Some(&confirmed);
         while let Some(epoch) = next.filter(|&epoch| epochs.insert(epoch.clone())) {
             // Only the first entry about an epoch's start counts.
-            let before = entries.iter().find_map(|one| match &one.what {
-                What::EpochStart { before, .. } if one.epoch == *epoch => Some(before.as_ref()),
+            let parent = entries.iter().find_map(|entry| match &entry.kind {
+                EntryKind::EpochStart { parent, .. } if entry.epoch == *epoch => {
+                    Some(parent.as_ref())
+                }
                 _ => None,
             });
-            next = before.flatten();
+            next = parent.flatten();
         }
     }
     Some(epochs)

@@ -1,9 +1,13 @@
-//! The numbered entries that list the branches in a backup.
+//! Reads and writes the numbered JSON entries that list the branches in a backup.
 //!
-//! The first branch begins with block 0. Every other one shares the blocks up to the height `fork` with an earlier
-//! branch, and its segment 0 begins with the block after that. An epoch begins when a restored device, or one that has
-//! lost its majority, continues alone. Its entries are in `epochs/`, and its segments in `ledger/<epoch>/`. A fork has
-//! its entry in `forks/`, and its segments in `ledger/<block>/`.
+//! The first branch begins with block 0 and has no entry. Every other branch shares the blocks up to the height `fork`
+//! with its parent, and its segment 0 begins with the block after that. There are two kinds:
+//!
+//! - An epoch begins when a restored device, or a device that has lost its majority, continues alone. Each [`Entry`]
+//!   about it is in `epochs/`, and its segments are in `ledger/<epoch>/`.
+//! - A [`Fork`] begins without an epoch. Its entry is in `forks/`, and its segments are in `ledger/<block>/`.
+//!
+//! Entries are numbered from 0 without gaps, so a reader counts up until one is missing and needs no listing.
 //!
 //! The proof that confirms an epoch is the HMAC-SHA256 of the text in `epoch`, with the key `proofs` of the device's
 //! newest secret (`backup-store/encryption.rs`).
@@ -19,7 +23,7 @@ use crate::store_error;
 /// Largest number of entries read. Each device writes only a few.
 const ENTRIES_MAX: u64 = 4096;
 
-/// How many missing entries in a row a thorough reader goes past.
+/// A thorough read continues past this many missing entries in a row, to tell a gap from the end.
 const MISSING_MAX: usize = 2;
 
 /// An entry about an epoch, as JSON.
@@ -31,29 +35,31 @@ pub struct Entry {
     pub epoch: String,
     /// The id of the device that wrote the entry.
     pub device: String,
-    /// That device's name.
+    /// The name of the device that started the epoch, or for other kinds that of the device that wrote the entry.
     pub name: String,
-    /// What it says.
-    pub what: What,
+    /// What the entry says about the epoch.
+    #[serde(rename = "what")]
+    pub kind: EntryKind,
 }
 
-/// The kind of entry.
+/// What an [`Entry`] says about its epoch.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum What {
+pub enum EntryKind {
     /// The epoch begins.
     #[serde(rename = "begun")]
     EpochStart {
-        /// The branch that it leaves. `None` for the first one.
-        before: Option<String>,
-        /// The last block that they share.
+        /// The epoch from which this epoch branches off. `None` for the first branch.
+        #[serde(rename = "before")]
+        parent: Option<String>,
+        /// The last block that the epoch shares with its parent.
         fork: Height,
-        /// The id of the device that started it.
+        /// The id of the device that started the epoch.
         by: String,
-        /// Whether a device that was restored from the backup started it.
+        /// Whether that device was restored from the backup.
         restored: bool,
     },
-    /// This device has left the epoch for another branch.
+    /// The device that wrote the entry has left the epoch for another branch.
     Left,
     /// A device that has a later recovery key than the first follows the epoch.
     Confirmed {
@@ -65,17 +71,20 @@ pub enum What {
     Newer(serde_json::Value),
 }
 
-/// An entry about a device whose blocks differ from those that their branch has in the backup, as after its disk was
-/// set back to an image. They are stored as a branch of their own, which is named after the first of them.
+/// An entry about a branch that began without an epoch.
+///
+/// If a PC's disk is set back to an old image, the PC writes new blocks at heights that the backup already has. The new
+/// blocks are stored as a branch of their own, which is named after the first of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fork {
     /// The household.
     pub household: HouseholdId,
-    /// The branch that it leaves. `None` for the first one.
-    pub line: Option<EpochId>,
-    /// The last block that they share.
+    /// The branch from which the fork branches off. `None` for the first branch.
+    #[serde(rename = "line")]
+    pub parent: Option<EpochId>,
+    /// The last block that the fork shares with its parent.
     pub fork: Height,
-    /// The first block that differs.
+    /// The hash of the first block that differs from the parent's.
     pub block: BlockHash,
     /// The epoch that continues these blocks, if there is one.
     #[serde(default)]
@@ -83,32 +92,32 @@ pub struct Fork {
 }
 
 impl Fork {
-    /// Stands for an entry that is lost, so that the numbers have no gap. It belongs to no household.
-    pub fn nothing() -> Self {
+    /// Replaces a lost entry, so that the numbers have no gap. The placeholder belongs to no household.
+    pub fn placeholder() -> Self {
         Self {
             household: HouseholdId([0; 32]),
-            line: None,
+            parent: None,
             fork: 0,
             block: BlockHash::NONE,
             next: None,
         }
     }
 
-    /// The name of its branch.
+    /// The id of the branch that the fork starts.
     pub fn id(&self) -> EpochId {
         EpochId(self.block.0)
     }
 }
 
 impl Entry {
-    /// Stands for an entry that is lost, so that the numbers have no gap. It means nothing to any version.
-    pub fn nothing() -> Self {
+    /// Replaces a lost entry, so that the numbers have no gap. The placeholder means nothing to any version.
+    pub fn placeholder() -> Self {
         Self {
             household: String::new(),
             epoch: String::new(),
             device: String::new(),
             name: String::new(),
-            what: What::Left,
+            kind: EntryKind::Left,
         }
     }
 }
@@ -117,65 +126,67 @@ impl Entry {
 #[derive(Debug, Default)]
 pub struct Entries {
     /// The entries about epochs.
-    pub all: Vec<Entry>,
+    pub epochs: Vec<Entry>,
     /// The number after the last entry about an epoch.
-    pub next: u64,
+    pub next_epoch: u64,
     /// The entries about forks.
     pub forks: Vec<Fork>,
-    /// The number after the last of those.
+    /// The number after the last entry about a fork.
     pub next_fork: u64,
     /// The files of which no copy can be used.
     pub lost: Vec<LedgerFile<'static>>,
 }
 
 impl Entries {
-    /// Adds the entries that were created since. A thorough reader also reads the spares, and goes past missing ones.
-    pub async fn read_on(&mut self, store: &BackupStore, is_thorough: bool) -> Result<()> {
-        let all = &mut self.all;
-        let next = &mut self.next;
-        let lost = read_on(store, LedgerFile::Epoch, all, next, is_thorough).await?;
+    /// Adds the entries that were created since the last call. With `is_thorough`, this also reads every spare and
+    /// continues past up to `MISSING_MAX` missing entries in a row.
+    pub async fn read_new(&mut self, store: &BackupStore, is_thorough: bool) -> Result<()> {
+        let epochs = &mut self.epochs;
+        let next = &mut self.next_epoch;
+        let lost = read_numbered(store, LedgerFile::Epoch, epochs, next, is_thorough).await?;
         self.lost.extend(lost);
-        let all = &mut self.forks;
+        let forks = &mut self.forks;
         let next = &mut self.next_fork;
-        let lost = read_on(store, LedgerFile::Fork, all, next, is_thorough).await?;
+        let lost = read_numbered(store, LedgerFile::Fork, forks, next, is_thorough).await?;
         self.lost.extend(lost);
         Ok(())
     }
 
-    /// All their files.
+    /// The files of all numbers that were read, including the lost files.
     pub fn files(&self) -> impl Iterator<Item = LedgerFile<'static>> + use<> {
         let forks = (0..self.next_fork).map(LedgerFile::Fork);
-        (0..self.next).map(LedgerFile::Epoch).chain(forks)
+        (0..self.next_epoch).map(LedgerFile::Epoch).chain(forks)
     }
 }
 
-/// The entries about epochs, up to the first one that is missing.
-pub async fn entries(store: &BackupStore) -> Result<Entries> {
+/// Reads the entries about epochs, up to the first that is missing. Forks are not read.
+pub async fn read_epoch_entries(store: &BackupStore) -> Result<Entries> {
     let mut entries = Entries::default();
-    let all = &mut entries.all;
-    let next = &mut entries.next;
-    read_on(store, LedgerFile::Epoch, all, next, false).await?;
+    let epochs = &mut entries.epochs;
+    let next = &mut entries.next_epoch;
+    read_numbered(store, LedgerFile::Epoch, epochs, next, false).await?;
     Ok(entries)
 }
 
-/// Returns the files that are lost.
-async fn read_on<T: DeserializeOwned + PartialEq>(
+/// Appends the entries from the number `next` on to `entries`, and advances `next`. Returns the files that are lost:
+/// damaged in every copy, or missing although a later file exists.
+async fn read_numbered<T: DeserializeOwned + PartialEq>(
     store: &BackupStore,
     file: fn(u64) -> LedgerFile<'static>,
-    all: &mut Vec<T>,
+    entries: &mut Vec<T>,
     next: &mut u64,
     is_thorough: bool,
 ) -> Result<Vec<LedgerFile<'static>>> {
     let mut lost = Vec::new();
     let mut missing = Vec::new();
     for number in *next..ENTRIES_MAX {
-        match read(store, file(number), is_thorough).await? {
+        match read_file(store, file(number), is_thorough).await? {
             None if is_thorough && missing.len() < MISSING_MAX => missing.push(file(number)),
             None => break,
             Some(found) => {
                 lost.append(&mut missing);
                 lost.extend(found.is_empty().then(|| file(number)));
-                all.extend(found);
+                entries.extend(found);
                 *next = number + 1;
             }
         }
@@ -183,8 +194,9 @@ async fn read_on<T: DeserializeOwned + PartialEq>(
     Ok(lost)
 }
 
-/// The intact entries in a file. `None` if it is missing.
-async fn read<T: DeserializeOwned + PartialEq>(
+/// The intact entries in all copies of a file. The list is empty if all copies are damaged, and `None` if no copy
+/// exists.
+async fn read_file<T: DeserializeOwned + PartialEq>(
     store: &BackupStore,
     file: LedgerFile<'_>,
     is_thorough: bool,
@@ -202,27 +214,28 @@ async fn read<T: DeserializeOwned + PartialEq>(
     Ok((!copies.is_empty()).then_some(found))
 }
 
-/// The entries about epochs with this number. Only a store without conditional writes can have several.
-pub async fn entries_at(store: &BackupStore, number: u64) -> Result<Vec<Entry>> {
-    let found = read(store, LedgerFile::Epoch(number), false).await?;
+/// The entries about epochs with this number. Only a store without conditional writes can have several. A damaged file
+/// gives a placeholder, so that the caller does not take its number for free.
+pub async fn epoch_entries_at(store: &BackupStore, number: u64) -> Result<Vec<Entry>> {
+    let found = read_file(store, LedgerFile::Epoch(number), false).await?;
     Ok(match found {
-        Some(damaged) if damaged.is_empty() => vec![Entry::nothing()],
+        Some(damaged) if damaged.is_empty() => vec![Entry::placeholder()],
         found => found.unwrap_or_default(),
     })
 }
 
-/// Creates an entry. Returns false if there is another one.
-pub async fn create(
+/// Creates the file of an entry. Returns false if another entry has that number.
+pub async fn create_entry(
     store: &BackupStore,
     file: LedgerFile<'_>,
     entry: &impl Serialize,
 ) -> Result<bool> {
-    let created = store.create_file(file, encode(store, entry)?).await;
+    let created = store.create_file(file, encode_entry(store, entry)?).await;
     created.map_err(store_error)
 }
 
 /// The stored form of an entry.
-pub fn encode(store: &BackupStore, entry: &impl Serialize) -> Result<bytes::Bytes> {
+pub fn encode_entry(store: &BackupStore, entry: &impl Serialize) -> Result<bytes::Bytes> {
     let bytes = serde_json::to_vec(entry).map_err(|error| {
         store_error(BackupStoreError::Failed {
             backup: store.local_name(),
@@ -233,14 +246,15 @@ pub fn encode(store: &BackupStore, entry: &impl Serialize) -> Result<bytes::Byte
 }
 
 /// Records these forks in the backup, if they are missing there.
-pub async fn tell_forks(store: &BackupStore, forks: &[Fork]) -> Result<()> {
-    let mut told = Vec::new();
+pub async fn record_forks(store: &BackupStore, forks: &[Fork]) -> Result<()> {
+    let mut recorded = Vec::new();
     let mut next = 0;
     for fork in forks {
-        read_on(store, LedgerFile::Fork, &mut told, &mut next, false).await?;
-        while !told.contains(fork) && next < ENTRIES_MAX {
-            create(store, LedgerFile::Fork(next), fork).await?;
-            read_on(store, LedgerFile::Fork, &mut told, &mut next, false).await?;
+        read_numbered(store, LedgerFile::Fork, &mut recorded, &mut next, false).await?;
+        // Reading back shows whether this fork or that of another device got the number.
+        while !recorded.contains(fork) && next < ENTRIES_MAX {
+            create_entry(store, LedgerFile::Fork(next), fork).await?;
+            read_numbered(store, LedgerFile::Fork, &mut recorded, &mut next, false).await?;
         }
     }
     Ok(())

@@ -1,4 +1,5 @@
-//! A failed request to the backup, as an error of the library.
+//! Converts a [`BackupStoreError`] into a [`LibraryError`], with its code for the API and the pause before the next
+//! attempt. Both this crate and `backup` pass every failed request through [`store_error`].
 
 use std::time::Duration;
 
@@ -8,9 +9,10 @@ use kinfolio_messages::Message;
 
 use crate::messages;
 
-/// Longest pause before a missing backup is looked for again. To look costs almost nothing.
+/// The longest pause before a worker looks for a missing backup again. Looking costs almost nothing.
 pub const AWAY_PAUSE_MAX: Duration = Duration::from_secs(10);
 
+/// A wrapper, because this crate cannot implement the core's trait for a type of `backup-store`.
 #[derive(Debug, thiserror::Error)]
 #[error(transparent)]
 struct Failed(BackupStoreError);
@@ -30,31 +32,33 @@ impl FeatureError for Failed {
     }
 
     fn code(&self) -> Code {
-        bucket_code(&self.0)
+        error_code(&self.0)
     }
 
-    /// These share their code with other errors, so the code does not say what to do.
+    /// A message for the errors that share their code with others, so that the code alone does not say what to do.
     fn said(&self) -> Option<Message> {
-        let (text, store, detail) = match &self.0 {
-            BackupStoreError::Full { store } => return Some(messages::FULL.with("bucket", store)),
-            BackupStoreError::Denied { store, detail } => (messages::DENIED, store, detail),
-            BackupStoreError::Failed { store, detail } => (messages::FAILED, store, detail),
+        let (text, backup, detail) = match &self.0 {
+            BackupStoreError::Full { backup } => {
+                return Some(messages::FULL.with("bucket", backup));
+            }
+            BackupStoreError::Denied { backup, detail } => (messages::DENIED, backup, detail),
+            BackupStoreError::Failed { backup, detail } => (messages::FAILED, backup, detail),
             _ => return None,
         };
-        let ours = [
+        let translated = [
             messages::SYSTEM_DENIES,
             messages::NO_CODE,
             messages::NO_REASON,
         ];
         Some(
-            text.with("bucket", store)
-                .with_text("detail", detail, &ours),
+            text.with("bucket", backup)
+                .with_text("detail", detail, &translated),
         )
     }
 }
 
-/// The code for backup errors that the user has to fix.
-fn bucket_code(error: &BackupStoreError) -> Code {
+/// The code of an error in the API. The released codes call the backup a bucket.
+fn error_code(error: &BackupStoreError) -> Code {
     match error {
         BackupStoreError::BadAddress { .. } => Code::BadInput("bucket_address"),
         BackupStoreError::BadCredentials { .. } => Code::BadInput("bad_credentials"),
@@ -81,12 +85,12 @@ fn bucket_code(error: &BackupStoreError) -> Code {
     }
 }
 
-/// A request to the backup failed.
+/// Wraps the error of a failed request to the backup.
 pub fn store_error(error: BackupStoreError) -> LibraryError {
     Failed(error).into()
 }
 
-/// The backup's own error, if a request to it failed.
+/// The reverse of [`store_error`]. `None` for any other error.
 pub fn as_store_error(error: &LibraryError) -> Option<&BackupStoreError> {
     error.of_feature().map(|Failed(error)| error)
 }
@@ -97,15 +101,15 @@ mod tests {
 
     #[test]
     fn a_message_says_the_same_as_its_error() {
-        let store = || "s3://home".to_owned();
+        let name = || "s3://home".to_owned();
         for error in [
-            BackupStoreError::Full { backup: store() },
+            BackupStoreError::Full { backup: name() },
             BackupStoreError::Denied {
-                backup: store(),
+                backup: name(),
                 detail: "no error code".to_owned(),
             },
             BackupStoreError::Failed {
-                backup: store(),
+                backup: name(),
                 detail: "SlowDown".to_owned(),
             },
         ] {
@@ -115,11 +119,11 @@ mod tests {
     }
 
     #[test]
-    fn only_a_missing_bucket_is_looked_for_again_soon() {
-        let store = || "file:///backup".to_owned();
-        let missing = Failed(BackupStoreError::Replaced { backup: store() });
+    fn only_a_missing_backup_is_looked_for_again_soon() {
+        let name = || "file:///backup".to_owned();
+        let missing = Failed(BackupStoreError::Replaced { backup: name() });
         assert_eq!(missing.longest_pause(), AWAY_PAUSE_MAX);
-        let other = Failed(BackupStoreError::WrongKey { backup: store() });
+        let other = Failed(BackupStoreError::WrongKey { backup: name() });
         assert_eq!(other.longest_pause(), Duration::MAX);
     }
 }

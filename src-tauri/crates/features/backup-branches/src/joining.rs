@@ -1,12 +1,21 @@
-//! Adopts the photos and edits of other branches into a ledger, each once. `docs/internals/ledger.md` has the rules. A
-//! restore and a running device both read with [`Others`], and decide with an [`Adopter`].
+//! Adopts the photos and edits of other branches into this device's ledger, each once. `docs/internals/ledger.md` has
+//! the rules.
+//!
+//! For example, a spare PC was restored while the old PC stayed in use, and both have imported photos since. Their
+//! chains cannot be merged, because they have different blocks at the same heights. So each PC reads the blocks of the
+//! other PC from the backup, and signs the edits in them again for its own chain.
+//!
+//! A restore and a running device use the same two types: [`OtherBranches`] reads the batches, and an [`Adopter`]
+//! decides about each batch.
 
 mod adopting;
 pub mod held;
-mod lines;
 pub mod news;
 mod reading;
+mod stored_branches;
 
-pub use adopting::{Adopter, Findings, RESTORE, WaitReason, Waiting, empty_copy, has};
-pub use lines::Line;
-pub use reading::{Gap, Others, Own, read_bundle};
+pub use adopting::{
+    Adopter, Findings, RESTORE_AUTHOR, WaitReason, Waiting, empty_copy, ledger_has,
+};
+pub use reading::{Gap, OtherBranches, OwnChain, read_bundle};
+pub use stored_branches::StoredBranch;

@@ -1,15 +1,19 @@
-//! The branches of the household's history as the backup stores them. Each epoch has a folder with
-//! its segments, starting at the block that begins the epoch. Numbered objects under `epochs/`,
-//! each created once, list the epochs.
+//! The ledger as a backup stores it: which branches the backup holds, and which branch a restore follows. The crate
+//! `backup` is the only caller. This crate starts no workers and knows nothing about originals.
 //!
-//! So a device that knows only the backup can find the newest branch. If two devices continued
-//! without each other, there are two branches. The one with more epochs behind it counts. If they
-//! are equal, the one that was recorded last counts, unless the device that started it has left it
-//! since. Once the recovery key was replaced, only branches count that a device with the new key has
-//! confirmed. Otherwise the old key could start one below the replacement. A restore follows that branch,
-//! and [`joining`] adopts the work of the others.
+//! A household usually has one branch. A second branch starts when a device continues without the others, for example a
+//! spare PC that was restored while the old PC is still in use. Both PCs then write different blocks at the same
+//! heights, so each branch has its own folder of segments. Numbered entries, each created once, list the branches
+//! (`entries.rs`). A device that has only the backup can therefore find all of them.
 //!
-//! This crate reads and writes when it is asked. It has no workers, and does not know the originals.
+//! [`newest_branch`] chooses the branch for a restore by these rules:
+//!
+//! - The branch with the most epochs wins. Among equals, the branch that was recorded last wins.
+//! - A branch does not count if the device that started it has left it since.
+//! - Once the recovery key was replaced, only branches count that a device with the new key has confirmed
+//!   (`confirmed.rs`).
+//!
+//! [`joining`] then adopts the photos and edits of the other branches.
 
 mod confirmed;
 mod entries;
@@ -22,280 +26,317 @@ use kinfolio_backup_store::{BackupStore, LedgerFile};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_node::{EpochAuthor, EpochId, EpochStart, Height, HouseholdId, Node};
 
-pub use entries::{Entries, Entry, Fork, What, create, encode, entries, entries_at, tell_forks};
+pub use entries::{
+    Entries, Entry, EntryKind, Fork, create_entry, encode_entry, epoch_entries_at,
+    read_epoch_entries, record_forks,
+};
 pub use error::{AWAY_PAUSE_MAX, as_store_error, store_error};
 
-/// A part of the history, and its place in the backup.
+/// Consecutive blocks of a chain that the backup stores in the folder of one branch.
+///
+/// For example, the chain of a PC that was restored at block 5 has two ranges: blocks 0 to 5 on the first branch, and
+/// all later blocks on the branch of its epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Part {
-    /// The branch. `None` for the first one.
-    pub line: Option<EpochId>,
-    /// Its first block.
+pub struct BranchRange {
+    /// The id of the branch. `None` for the household's first branch.
+    pub branch: Option<EpochId>,
+    /// The height of the first block.
     pub from: Height,
-    /// The last block that it shares with the next branch. `None` for the last branch.
+    /// The height of the last block, after which the chain continues on another branch. `None` if the range is open.
     pub to: Option<Height>,
 }
 
-impl Part {
-    /// The branch that the household was founded on.
+impl BranchRange {
+    /// The whole branch on which the household was founded.
     pub const FIRST: Self = Self {
-        line: None,
+        branch: None,
         from: 0,
         to: None,
     };
 
-    /// The name of its folder.
+    /// The name of the branch's folder below `ledger/`. `None` for the first branch, which has no folder of its own.
     pub fn folder(&self) -> Option<String> {
-        self.line.map(|line| line.to_string())
+        self.branch.map(|branch| branch.to_string())
     }
 
-    /// Its name in entries.
+    /// The name of the branch in this device's state files: its id, or `-` for the first branch.
     pub fn name(&self) -> String {
-        self.line
-            .map_or_else(|| "-".to_owned(), |line| line.to_string())
+        self.branch
+            .map_or_else(|| "-".to_owned(), |branch| branch.to_string())
     }
 }
 
-/// The parts of a chain with these branches.
-pub fn parts(lines: &[EpochStart]) -> Vec<Part> {
-    let after = lines.iter().skip(1).map(|next| Some(next.fork));
-    let ends = after.chain([None]);
-    let parts = lines.iter().zip(ends).enumerate();
-    let parts = parts.map(|(number, (begun, to))| Part {
-        line: (number > 0).then_some(begun.epoch),
-        from: if number > 0 { begun.fork + 1 } else { 0 },
+/// Splits a chain into one range for each of its epochs. `epochs` comes from [`Node::branches`].
+pub fn branch_ranges(epochs: &[EpochStart]) -> Vec<BranchRange> {
+    let forks = epochs.iter().skip(1).map(|next| Some(next.fork));
+    let ends = forks.chain([None]);
+    let ranges = epochs.iter().zip(ends).enumerate();
+    let ranges = ranges.map(|(number, (start, to))| BranchRange {
+        branch: (number > 0).then_some(start.epoch),
+        from: if number > 0 { start.fork + 1 } else { 0 },
         to,
     });
-    parts.collect()
+    ranges.collect()
 }
 
-/// The same parts, with the branches of those `forks` that `is_taken` accepts. It gets the epoch that follows.
+/// Splits `ranges` further at the forks that the chain follows.
+///
+/// `is_followed` decides that for each fork inside a range. Its second argument is the epoch that comes after that
+/// range.
 pub fn with_forks(
-    parts: &[Part],
+    ranges: &[BranchRange],
     forks: &[Fork],
-    is_taken: impl Fn(&Fork, Option<EpochId>) -> bool,
-) -> Vec<Part> {
-    let mut all = Vec::new();
-    for (index, mut part) in parts.iter().copied().enumerate() {
-        let next = parts.get(index + 1).and_then(|next| next.line);
+    is_followed: impl Fn(&Fork, Option<EpochId>) -> bool,
+) -> Vec<BranchRange> {
+    let mut split = Vec::new();
+    for (index, mut range) in ranges.iter().copied().enumerate() {
+        let next = ranges.get(index + 1).and_then(|next| next.branch);
         while let Some(fork) = forks.iter().find(|fork| {
-            let is_inside = fork.fork >= part.from && part.to.is_none_or(|to| fork.fork < to);
-            fork.line == part.line && is_inside && is_taken(fork, next)
+            let is_inside = fork.fork >= range.from && range.to.is_none_or(|to| fork.fork < to);
+            fork.parent == range.branch && is_inside && is_followed(fork, next)
         }) {
-            all.push(Part {
+            split.push(BranchRange {
                 to: Some(fork.fork),
-                ..part
+                ..range
             });
-            (part.line, part.from) = (Some(fork.id()), fork.fork + 1);
+            (range.branch, range.from) = (Some(fork.id()), fork.fork + 1);
         }
-        all.push(part);
+        split.push(range);
     }
-    all
+    split
 }
 
-/// Records the epochs of this device's history in the backup, if they are missing there. Also
-/// records that this device has left the branch `left`, if that is not part of its history.
-pub async fn tell(
+/// Creates the entries about this device's history that the backup lacks:
+///
+/// - the start of each of `epochs`, except for the founding epoch,
+/// - that this device has left the branch `left`, unless that branch is among `epochs`,
+/// - the confirmation of the current epoch, if the recovery key was replaced.
+pub async fn record_epochs(
     store: &BackupStore,
     node: &Node,
-    lines: &[EpochStart],
+    epochs: &[EpochStart],
     left: Option<EpochId>,
 ) -> Result<()> {
     let status = node.status();
-    let mut told = entries(store).await?;
-    let mut missing = Vec::new();
-    for (number, begun) in lines.iter().enumerate().skip(1) {
-        let block = node.block(begun.fork + 1).map_err(LibraryError::Node)?;
+    let mut recorded = read_epoch_entries(store).await?;
+    let mut wanted = Vec::new();
+    for (number, start) in epochs.iter().enumerate().skip(1) {
+        let block = node.block(start.fork + 1).map_err(LibraryError::Node)?;
         let Some(epoch) = block.as_ref().and_then(|block| block.epoch()) else {
             continue;
         };
         let (by, name) = match &epoch.author_device {
             EpochAuthor::Restored { member, .. } => (member.id, Some(member.name.clone())),
             EpochAuthor::Survivor(device) => {
-                let member = status.members.iter().find(|one| one.id == *device);
+                let member = status.members.iter().find(|member| member.id == *device);
                 (*device, member.map(|member| member.name.clone()))
             }
         };
-        let before = lines.get(number - 1).filter(|_| number > 1);
-        missing.push(Entry {
+        let parent = epochs.get(number - 1).filter(|_| number > 1);
+        wanted.push(Entry {
             household: status.household_id.to_string(),
-            epoch: begun.epoch.to_string(),
+            epoch: start.epoch.to_string(),
             device: status.device.id.to_string(),
             name: name.unwrap_or_else(|| by.to_string()),
-            what: What::EpochStart {
-                before: before.map(|before| before.epoch.to_string()),
-                fork: begun.fork,
+            kind: EntryKind::EpochStart {
+                parent: parent.map(|parent| parent.epoch.to_string()),
+                fork: start.fork,
                 by: by.to_string(),
                 restored: matches!(epoch.author_device, EpochAuthor::Restored { .. }),
             },
         });
     }
-    let left = left.filter(|left| lines.iter().all(|line| line.epoch != *left));
-    missing.extend(left.map(|left| Entry {
+    let left = left.filter(|left| epochs.iter().all(|start| start.epoch != *left));
+    wanted.extend(left.map(|left| Entry {
         household: status.household_id.to_string(),
         epoch: left.to_string(),
         device: status.device.id.to_string(),
         name: status.device.name.clone(),
-        what: What::Left,
+        kind: EntryKind::Left,
     }));
-    missing.extend(
-        lines
+    wanted.extend(
+        epochs
             .last()
             .and_then(|own| confirmed::entry(store, &status, own.epoch)),
     );
-    for entry in missing {
-        let is_told = |one: &Entry| {
-            let same = match (&one.what, &entry.what) {
-                (What::EpochStart { .. }, What::EpochStart { .. }) => true,
-                (told, what) => told == what && one.device == entry.device,
+    for entry in wanted {
+        let is_same_entry = |other: &Entry| {
+            // One entry about the start of an epoch is enough, whichever device wrote it.
+            let is_same_kind = match (&other.kind, &entry.kind) {
+                (EntryKind::EpochStart { .. }, EntryKind::EpochStart { .. }) => true,
+                (stored, new) => stored == new && other.device == entry.device,
             };
-            same && one.epoch == entry.epoch
+            is_same_kind && other.epoch == entry.epoch
         };
-        while !told.all.iter().any(is_told) {
-            let found = if create(store, LedgerFile::Epoch(told.next), &entry).await? {
-                vec![entry.clone()]
-            } else {
-                entries_at(store, told.next).await?
-            };
-            told.next += u64::from(!found.is_empty());
-            told.all.extend(found);
+        // Another device may take the next number first. Its entry is then read, and the number after it is tried.
+        while !recorded.epochs.iter().any(is_same_entry) {
+            let found =
+                if create_entry(store, LedgerFile::Epoch(recorded.next_epoch), &entry).await? {
+                    vec![entry.clone()]
+                } else {
+                    epoch_entries_at(store, recorded.next_epoch).await?
+                };
+            recorded.next_epoch += u64::from(!found.is_empty());
+            recorded.epochs.extend(found);
         }
     }
     Ok(())
 }
 
-/// The path to the newest branch, and the other branches.
-pub struct Newest {
-    /// The path.
-    pub parts: Vec<Part>,
-    /// Whether none of these branches was started by a device restored from the backup.
-    pub by_survivors: bool,
-    /// Descriptions of the other branches that are still in use.
+/// The branch that a restore follows.
+pub struct NewestBranch {
+    /// The ranges that lead from the founding block to the end of the branch.
+    pub ranges: Vec<BranchRange>,
+    /// Whether surviving members started all these epochs, and no device that was restored from the backup.
+    pub is_by_survivors: bool,
+    /// A sentence about each other branch that its device has not left.
     pub others: Vec<String>,
 }
 
-/// The path from the founding block to the newest branch that holds blocks.
-pub async fn newest(
+/// Chooses the branch that a restore follows, by the rules in the crate's header.
+///
+/// Epochs without a first segment are ignored. So are those of other households, if `household` is given.
+pub async fn newest_branch(
     store: &BackupStore,
     entries: &[Entry],
     household: Option<HouseholdId>,
-) -> Result<Newest> {
-    let mut known: Vec<Known> = Vec::new();
-    let confirmed = confirmed::epochs(store, entries);
+) -> Result<NewestBranch> {
+    let mut candidates: Vec<Candidate> = Vec::new();
+    let confirmed = confirmed::with_ancestors(store, entries);
     let mut unconfirmed = Vec::new();
     for entry in entries {
-        let What::EpochStart {
-            before,
+        let EntryKind::EpochStart {
+            parent,
             fork,
             by,
             restored,
-        } = &entry.what
+        } = &entry.kind
         else {
             continue;
         };
-        let ours = household.is_none_or(|ours| ours.to_string() == entry.household);
-        let twice = known.iter().any(|one| one.line.to_string() == entry.epoch);
-        let Ok(line) = entry.epoch.parse::<EpochId>() else {
+        let is_ours = household.is_none_or(|ours| ours.to_string() == entry.household);
+        let is_duplicate = candidates
+            .iter()
+            .any(|epoch| epoch.branch.to_string() == entry.epoch);
+        let Ok(branch) = entry.epoch.parse::<EpochId>() else {
             continue;
         };
-        // An epoch is recorded after the one that it branches off.
-        let before = match before {
+        // An epoch is recorded after its parent. If the parent was ignored, the epoch is ignored too.
+        let parent = match parent {
             None => None,
-            Some(before) => match known.iter().position(|one| one.line.to_string() == *before) {
-                Some(before) => Some(before),
+            Some(parent) => match candidates
+                .iter()
+                .position(|epoch| epoch.branch.to_string() == *parent)
+            {
+                Some(parent) => Some(parent),
                 None => continue,
             },
         };
         let folder = Some(entry.epoch.as_str());
-        let has = store.has_segment(folder, 0).await.map_err(store_error)?;
-        if !ours || twice || !has && !has_spare(store, folder).await? {
+        let has_segment = store.has_segment(folder, 0).await.map_err(store_error)?;
+        if !is_ours || is_duplicate || !has_segment && !has_spare(store, folder).await? {
             continue;
         }
-        let left =
-            |one: &Entry| one.what == What::Left && one.epoch == entry.epoch && one.device == *by;
-        let is_left = entries.iter().any(left);
+        let says_left = |other: &Entry| {
+            other.kind == EntryKind::Left && other.epoch == entry.epoch && other.device == *by
+        };
+        let is_left = entries.iter().any(says_left);
         if confirmed
             .as_ref()
-            .is_some_and(|all| !all.contains(&entry.epoch))
+            .is_some_and(|epochs| !epochs.contains(&entry.epoch))
         {
             let name = &entry.name;
-            let told = format!(
+            let sentence = format!(
                 "“{name}” has continued after block {fork} with a recovery key that was replaced, so its changes are left out unless a person accepts them"
             );
-            unconfirmed.extend((!is_left).then_some(told));
+            unconfirmed.extend((!is_left).then_some(sentence));
             continue;
         }
-        known.push(Known {
-            line,
+        candidates.push(Candidate {
+            branch,
             fork: *fork,
-            before,
-            depth: before.map_or(1, |before| known[before].depth + 1),
+            parent,
+            depth: parent.map_or(1, |parent| candidates[parent].depth + 1),
             is_left,
             restored: *restored,
             name: entry.name.clone(),
         });
     }
-    let mut newest = choose(&known);
+    let mut newest = choose(&candidates);
     newest.others.extend(unconfirmed);
     Ok(newest)
 }
 
+/// Whether the backup has the spare of a branch's first segment.
 async fn has_spare(store: &BackupStore, folder: Option<&str>) -> Result<bool> {
     let spare = store.spare_copy(LedgerFile::Segment(folder, 0)).await;
     Ok(spare.map_err(store_error)?.is_some())
 }
 
-/// An epoch that the backup knows.
-struct Known {
-    line: EpochId,
+/// An epoch that a restore could follow.
+struct Candidate {
+    branch: EpochId,
     fork: Height,
-    /// The index of the epoch that it branches off. `None` for the first branch.
-    before: Option<usize>,
+    /// The index of the parent epoch among the candidates. `None` if the parent is the first branch.
+    parent: Option<usize>,
+    /// The number of epochs that lead here, including this epoch.
     depth: usize,
+    /// Whether the device that started the epoch has left it.
     is_left: bool,
+    /// Whether a device that was restored from the backup started the epoch.
     restored: bool,
+    /// The name of the device that started the epoch.
     name: String,
 }
 
-fn choose(known: &[Known]) -> Newest {
-    let ends = (0..known.len()).filter(|&end| {
-        let goes_on = |one: &Known| one.before == Some(end) && !one.is_left;
-        !known[end].is_left && !known.iter().any(goes_on)
+/// Picks the deepest epoch that no other epoch continues. `candidates` are in the order of their entries.
+fn choose(candidates: &[Candidate]) -> NewestBranch {
+    debug_assert!(
+        candidates
+            .iter()
+            .enumerate()
+            .all(|(index, epoch)| epoch.parent.is_none_or(|parent| parent < index)),
+        "a parent must come before its children, or the walk to the first branch may not end"
+    );
+    let leaves = (0..candidates.len()).filter(|&index| {
+        let is_live_child = |epoch: &Candidate| epoch.parent == Some(index) && !epoch.is_left;
+        !candidates[index].is_left && !candidates.iter().any(is_live_child)
     });
-    let ends: Vec<_> = ends.collect();
-    let best = ends
+    let leaves: Vec<_> = leaves.collect();
+    // The index breaks ties, so the epoch that was recorded last wins.
+    let best = leaves
         .iter()
         .copied()
-        .max_by_key(|&end| (known[end].depth, end));
-    let mut way = Vec::new();
-    let mut at = best;
-    while let Some(number) = at {
-        way.push(number);
-        at = known[number].before;
+        .max_by_key(|&index| (candidates[index].depth, index));
+    let mut path = Vec::new();
+    let mut current = best;
+    while let Some(index) = current {
+        path.push(index);
+        current = candidates[index].parent;
     }
-    way.reverse();
-    let forks = way
+    path.reverse();
+    let forks = path
         .iter()
-        .map(|&number| Some(known[number].fork))
+        .map(|&index| Some(candidates[index].fork))
         .chain([None]);
-    let lines = [None]
+    let epochs = [None]
         .into_iter()
-        .chain(way.iter().map(|&number| Some(&known[number])));
-    let parts = lines.zip(forks).map(|(line, to)| Part {
-        line: line.map(|one| one.line),
-        from: line.map_or(0, |one| one.fork + 1),
+        .chain(path.iter().map(|&index| Some(&candidates[index])));
+    let ranges = epochs.zip(forks).map(|(branch, to)| BranchRange {
+        branch: branch.map(|epoch| epoch.branch),
+        from: branch.map_or(0, |epoch| epoch.fork + 1),
         to,
     });
-    let others = ends.iter().filter(|&&end| Some(end) != best);
-    let others = others.map(|&end| {
-        let Known {
-            name, fork, line, ..
-        } = &known[end];
-        format!("“{name}” has continued separately after block {fork} (epoch {line})")
+    let others = leaves.iter().filter(|&&index| Some(index) != best);
+    let others = others.map(|&index| {
+        let Candidate {
+            name, fork, branch, ..
+        } = &candidates[index];
+        format!("“{name}” has continued separately after block {fork} (epoch {branch})")
     });
-    Newest {
-        parts: parts.collect(),
-        by_survivors: way.iter().all(|&number| !known[number].restored),
+    NewestBranch {
+        ranges: ranges.collect(),
+        is_by_survivors: path.iter().all(|&index| !candidates[index].restored),
         others: others.collect(),
     }
 }
@@ -304,11 +345,17 @@ fn choose(known: &[Known]) -> Newest {
 mod tests {
     use super::*;
 
-    fn known(n: u8, fork: Height, before: Option<usize>, depth: usize, is_left: bool) -> Known {
-        Known {
-            line: EpochId([n; 32]),
+    fn candidate(
+        n: u8,
+        fork: Height,
+        parent: Option<usize>,
+        depth: usize,
+        is_left: bool,
+    ) -> Candidate {
+        Candidate {
+            branch: EpochId([n; 32]),
             fork,
-            before,
+            parent,
             depth,
             is_left,
             restored: n == 9,
@@ -317,26 +364,26 @@ mod tests {
     }
 
     /// The path as branches with their first and last block.
-    fn way(known: &[Known]) -> Vec<(u8, Height, Option<Height>)> {
-        let parts = choose(known).parts;
-        let number = |part: &Part| part.line.map_or(0, |line| line.0[0]);
-        parts
+    fn path(candidates: &[Candidate]) -> Vec<(u8, Height, Option<Height>)> {
+        let ranges = choose(candidates).ranges;
+        let number = |range: &BranchRange| range.branch.map_or(0, |branch| branch.0[0]);
+        ranges
             .iter()
-            .map(|part| (number(part), part.from, part.to))
+            .map(|range| (number(range), range.from, range.to))
             .collect()
     }
 
     #[test]
     fn an_unknown_epoch_event_from_a_newer_version_is_tolerated() {
-        let read = |what: &str| {
+        let read = |kind: &str| {
             let entry = format!(
-                r#"{{"household":"h","epoch":"e","device":"d","name":"PC","since":7,"what":{what}}}"#
+                r#"{{"household":"h","epoch":"e","device":"d","name":"PC","since":7,"what":{kind}}}"#
             );
-            serde_json::from_str::<Entry>(&entry).map(|entry| entry.what)
+            serde_json::from_str::<Entry>(&entry).map(|entry| entry.kind)
         };
-        assert_eq!(read("\"left\"").unwrap(), What::Left);
+        assert_eq!(read("\"left\"").unwrap(), EntryKind::Left);
         let newer = serde_json::json!({ "merged": { "with": "f" } });
-        assert_eq!(read(&newer.to_string()).unwrap(), What::Newer(newer));
+        assert_eq!(read(&newer.to_string()).unwrap(), EntryKind::Newer(newer));
     }
 
     /// These names are in the backups of every released version.
@@ -345,64 +392,64 @@ mod tests {
         let stored = serde_json::json!({
             "begun": { "before": null, "fork": 5, "by": "d", "restored": false }
         });
-        let start = What::EpochStart {
-            before: None,
+        let start = EntryKind::EpochStart {
+            parent: None,
             fork: 5,
             by: "d".to_owned(),
             restored: false,
         };
         assert_eq!(serde_json::to_value(&start).unwrap(), stored);
-        assert_eq!(serde_json::from_value::<What>(stored).unwrap(), start);
+        assert_eq!(serde_json::from_value::<EntryKind>(stored).unwrap(), start);
     }
 
     #[test]
     fn the_newest_branch_is_chosen_and_the_others_are_listed() {
-        assert_eq!(way(&[]), [(0, 0, None)]);
-        let one = || known(1, 5, None, 1, false);
-        assert_eq!(way(&[one()]), [(0, 0, Some(5)), (1, 6, None)]);
-        let two = || known(2, 8, Some(0), 2, false);
+        assert_eq!(path(&[]), [(0, 0, None)]);
+        let one = || candidate(1, 5, None, 1, false);
+        assert_eq!(path(&[one()]), [(0, 0, Some(5)), (1, 6, None)]);
+        let two = || candidate(2, 8, Some(0), 2, false);
         let deeper = [one(), two()];
         assert_eq!(
-            way(&deeper),
+            path(&deeper),
             [(0, 0, Some(5)), (1, 6, Some(8)), (2, 9, None)]
         );
         assert!(choose(&deeper).others.is_empty());
         // A competing branch loses to one with more epochs behind it, and wins over one with as
         // many.
-        let three = [one(), two(), known(3, 4, None, 1, false)];
-        assert_eq!(way(&three), way(&deeper));
+        let three = [one(), two(), candidate(3, 4, None, 1, false)];
+        assert_eq!(path(&three), path(&deeper));
         let others = choose(&three).others;
         assert!(
             others.len() == 1 && others[0].contains("“device 3”"),
             "{others:?}"
         );
-        let diverged = [one(), known(3, 4, None, 1, false)];
-        assert_eq!(way(&diverged), [(0, 0, Some(4)), (3, 5, None)]);
+        let diverged = [one(), candidate(3, 4, None, 1, false)];
+        assert_eq!(path(&diverged), [(0, 0, Some(4)), (3, 5, None)]);
         // A branch does not count if the device that started it has left it.
-        let settled = [one(), known(3, 4, None, 1, true)];
-        assert_eq!(way(&settled), way(&[one()]));
+        let settled = [one(), candidate(3, 4, None, 1, true)];
+        assert_eq!(path(&settled), path(&[one()]));
         assert!(choose(&settled).others.is_empty());
-        assert_eq!(way(&[known(1, 5, None, 1, true)]), [(0, 0, None)]);
-        assert!(choose(&deeper).by_survivors);
-        assert!(!choose(&[known(9, 5, None, 1, false)]).by_survivors);
+        assert_eq!(path(&[candidate(1, 5, None, 1, true)]), [(0, 0, None)]);
+        assert!(choose(&deeper).is_by_survivors);
+        assert!(!choose(&[candidate(9, 5, None, 1, false)]).is_by_survivors);
     }
 
     #[test]
     fn a_chain_is_split_into_one_height_range_per_branch() {
-        let begun = |n, fork| EpochStart {
+        let start = |n, fork| EpochStart {
             epoch: EpochId([n; 32]),
             fork,
         };
-        let lines = [begun(7, 0), begun(1, 5), begun(2, 8)];
+        let epochs = [start(7, 0), start(1, 5), start(2, 8)];
         let expect = [
             (None, 0, Some(5)),
             (Some(1), 6, Some(8)),
             (Some(2), 9, None),
         ];
-        let parts = parts(&lines);
-        let got = parts
+        let ranges = branch_ranges(&epochs);
+        let got = ranges
             .iter()
-            .map(|part| (part.line.map(|line| line.0[0]), part.from, part.to));
+            .map(|range| (range.branch.map(|branch| branch.0[0]), range.from, range.to));
         assert_eq!(got.collect::<Vec<_>>(), expect);
     }
 }

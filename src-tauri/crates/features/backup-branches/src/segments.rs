@@ -1,5 +1,9 @@
-//! Reads the ledger's segments in the backup: for a device that is about to write the next one, and
-//! for one that is restored from them.
+//! Finds, reads and checks the segments of one branch in the backup. A device does this before it writes the next
+//! segment, when it downloads blocks, and during a restore.
+//!
+//! The segments of a branch are numbered from 0. One number can have several files: a spare, and in a store without
+//! conditional writes one file for each device that wrote it at the same time. The functions here pick among these
+//! copies.
 
 use bytes::Bytes;
 use kinfolio_backup_store::{BackupStore, LedgerFile};
@@ -7,10 +11,10 @@ use kinfolio_core::error::{Code, FeatureError, LibraryError, Result};
 use kinfolio_messages::Message;
 use kinfolio_node::{Block, Excerpt, ExcerptError, Height, HouseholdId};
 
-use crate::{Part, messages, store_error};
+use crate::{BranchRange, messages, store_error};
 
-/// How far behind a missing segment others are looked for: enough to tell a gap from the end.
-const LOOK_BEHIND: [u64; 8] = [1, 2, 3, 4, 16, 64, 256, 1024];
+/// The distances at which [`next_existing`] looks behind a missing segment, to tell a gap from the end of the branch.
+const PROBE_DISTANCES: [u64; 8] = [1, 2, 3, 4, 16, 64, 256, 1024];
 
 /// Why the ledger in a backup cannot be used.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -37,7 +41,7 @@ pub enum SegmentError {
         /// The backup.
         backup: String,
         /// The branch.
-        line: String,
+        branch: String,
         /// The number of the first missing segment.
         number: u64,
         /// The height after the last block that was there.
@@ -73,39 +77,39 @@ pub enum SegmentError {
 }
 
 impl SegmentError {
-    /// What people are told.
+    /// The error as a message that the UI can translate.
     pub fn message(&self) -> Message {
         match self {
-            Self::Unreadable { store, number } => messages::SEGMENT_DAMAGED
-                .with("bucket", store)
+            Self::Unreadable { backup, number } => messages::SEGMENT_DAMAGED
+                .with("bucket", backup)
                 .with("number", number),
             Self::Newer {
-                store,
+                backup,
                 number,
                 reason,
             } => messages::SEGMENT_NEWER
-                .with("bucket", store)
+                .with("bucket", backup)
                 .with("number", number)
                 .with("reason", reason),
-            Self::Lost { store, .. } => messages::SEGMENT_LOST.with("bucket", store),
-            Self::OtherHousehold { store, number } => messages::OTHER_HOUSEHOLD
-                .with("bucket", store)
+            Self::Lost { backup, .. } => messages::SEGMENT_LOST.with("bucket", backup),
+            Self::OtherHousehold { backup, number } => messages::OTHER_HOUSEHOLD
+                .with("bucket", backup)
                 .with("number", number),
             Self::Unfit {
-                store,
+                backup,
                 number,
                 reason,
             } => messages::SEGMENT_UNFIT
-                .with("bucket", store)
+                .with("bucket", backup)
                 .with("number", number)
                 .with("reason", reason),
             Self::Gap {
-                store,
+                backup,
                 number,
                 expected,
                 found,
             } => messages::SEGMENT_GAP
-                .with("bucket", store)
+                .with("bucket", backup)
                 .with("number", number)
                 .with("expected", expected)
                 .with("found", found),
@@ -123,44 +127,52 @@ impl FeatureError for SegmentError {
     }
 }
 
-/// The segment of a branch with this number. `None` if the backup has none.
+/// Reads the segment `number` of a branch. `None` if the backup has none, and an error if all its copies are damaged.
 ///
-/// If devices have written several, this is the one that reaches furthest. The next number continues
-/// one of them, so it cannot leave a gap after that one.
-pub async fn read(store: &BackupStore, part: &Part, number: u64) -> Result<Option<Excerpt>> {
-    let Some(mut all) = intact(store, part, number, false).await? else {
+/// If devices have written several copies, this is the copy that reaches furthest. The next segment continues one of
+/// the copies, so it cannot leave a gap after the longest.
+pub async fn read(
+    store: &BackupStore,
+    range: &BranchRange,
+    number: u64,
+) -> Result<Option<Excerpt>> {
+    let Some(mut excerpts) = intact_copies(store, range, number, false).await? else {
         return Ok(None);
     };
-    let store = store.local_name();
-    let damaged = SegmentError::Unreadable { store, number };
-    Ok(Some(all.pop().ok_or(damaged)?))
+    let backup = store.local_name();
+    let damaged = SegmentError::Unreadable { backup, number };
+    Ok(Some(excerpts.pop().ok_or(damaged)?))
 }
 
-/// The intact copies of a segment, the one that reaches furthest last. `None` if it is missing. The spare stands in
-/// for a damaged copy, and with `is_thorough` also for a missing one.
-pub async fn intact(
+/// The intact copies of a segment, with the copy that reaches furthest last. The list is empty if all are damaged, and
+/// `None` if the segment is missing. The spare replaces a damaged copy, and with `is_thorough` also a missing copy.
+pub async fn intact_copies(
     store: &BackupStore,
-    part: &Part,
+    range: &BranchRange,
     number: u64,
     is_thorough: bool,
 ) -> Result<Option<Vec<Excerpt>>> {
-    let folder = part.folder();
+    let folder = range.folder();
     let file = LedgerFile::Segment(folder.as_deref(), number);
     let copies = store.first_copies(file).await.map_err(store_error)?;
-    let mut all = Vec::new();
+    let mut excerpts = Vec::new();
     for bytes in copies.iter().filter_map(|copy| copy.bytes.clone()) {
-        all.extend(decode(store, number, bytes)?);
+        excerpts.extend(decode(store, number, bytes)?);
     }
-    if all.len() < copies.len() || copies.is_empty() && is_thorough {
-        all.extend(spare(store, part, number).await?);
+    if excerpts.len() < copies.len() || copies.is_empty() && is_thorough {
+        excerpts.extend(intact_spare(store, range, number).await?);
     }
-    all.sort_by_key(Excerpt::end);
-    Ok((!copies.is_empty() || !all.is_empty()).then_some(all))
+    excerpts.sort_by_key(Excerpt::end);
+    Ok((!copies.is_empty() || !excerpts.is_empty()).then_some(excerpts))
 }
 
 /// The spare of a segment, if it is intact.
-pub async fn spare(store: &BackupStore, part: &Part, number: u64) -> Result<Option<Excerpt>> {
-    let folder = part.folder();
+pub async fn intact_spare(
+    store: &BackupStore,
+    range: &BranchRange,
+    number: u64,
+) -> Result<Option<Excerpt>> {
+    let folder = range.folder();
     let spare = store.spare_copy(LedgerFile::Segment(folder.as_deref(), number));
     match spare
         .await
@@ -172,7 +184,8 @@ pub async fn spare(store: &BackupStore, part: &Part, number: u64) -> Result<Opti
     }
 }
 
-/// `None` if the bytes are damaged.
+/// Decodes a segment. `None` if the bytes are damaged. A segment of a newer version is an error instead, so that no
+/// caller skips it or overwrites it.
 pub fn decode(
     store: &BackupStore,
     number: u64,
@@ -188,14 +201,19 @@ pub fn decode(
     }
 }
 
-/// The number of the first segment after this one, also behind missing ones.
-pub async fn following(store: &BackupStore, part: &Part, number: u64) -> Result<Option<u64>> {
+/// The number of the first existing segment after `number`. Only the distances in `PROBE_DISTANCES` are probed, so a
+/// few segments behind a long gap can be overlooked.
+pub async fn next_existing(
+    store: &BackupStore,
+    range: &BranchRange,
+    number: u64,
+) -> Result<Option<u64>> {
     let mut missing = number;
-    for distance in LOOK_BEHIND {
+    for distance in PROBE_DISTANCES {
         let later = number.saturating_add(distance);
-        if has(store, part, later).await? {
+        if exists(store, range, later).await? {
             for between in missing + 1..later {
-                if has(store, part, between).await? {
+                if exists(store, range, between).await? {
                     return Ok(Some(between));
                 }
             }
@@ -206,22 +224,27 @@ pub async fn following(store: &BackupStore, part: &Part, number: u64) -> Result<
     Ok(None)
 }
 
-/// The number of the last segment whose first block `is_below` accepts. It must accept no later one after it has
-/// refused one. Missing and damaged segments count as refused, so the result may be lower.
+/// The number of the last segment whose first block `is_below` accepts, or 0.
+///
+/// This is a binary search, so `is_below` must accept no block after a block that it has refused. Missing and damaged
+/// segments count as refused, so the result may be too low.
 pub async fn last_where(
     store: &BackupStore,
-    part: &Part,
+    range: &BranchRange,
     is_below: impl Fn(&Block) -> bool,
 ) -> Result<u64> {
     let accepts = async |number| {
-        let all = intact(store, part, number, false)
+        let excerpts = intact_copies(store, range, number, false)
             .await?
             .unwrap_or_default();
-        let mut first = all.iter().filter_map(|one| one.blocks().first());
+        let mut first = excerpts
+            .iter()
+            .filter_map(|excerpt| excerpt.blocks().first());
         Ok::<_, LibraryError>(first.any(|first| is_below(first)))
     };
     let mut below = 0;
     let mut stride = 1;
+    // The end is unknown, so the stride doubles until it overshoots, and is then halved.
     while accepts(below + stride).await? {
         below += stride;
         stride *= 2;
@@ -236,26 +259,26 @@ pub async fn last_where(
 }
 
 /// Whether a branch has a segment with this number.
-pub async fn has(store: &BackupStore, part: &Part, number: u64) -> Result<bool> {
-    let has = store.has_segment(part.folder().as_deref(), number).await;
-    has.map_err(store_error)
+pub async fn exists(store: &BackupStore, range: &BranchRange, number: u64) -> Result<bool> {
+    let found = store.has_segment(range.folder().as_deref(), number).await;
+    found.map_err(store_error)
 }
 
-/// Checks that a segment belongs to this household and continues at block `next`.
-pub fn check(
+/// Checks that a segment belongs to `household` and starts no later than the block `next`. Segments may overlap.
+pub fn check_continuity(
     store: &BackupStore,
     number: u64,
     excerpt: &Excerpt,
     household: HouseholdId,
     next: Height,
 ) -> Result<(), SegmentError> {
-    let store = store.local_name();
+    let backup = store.local_name();
     if excerpt.household() != household {
-        return Err(SegmentError::OtherHousehold { store, number });
+        return Err(SegmentError::OtherHousehold { backup, number });
     }
     match excerpt.blocks().first() {
         Some(first) if first.height() > next => Err(SegmentError::Gap {
-            store,
+            backup,
             number,
             expected: next,
             found: first.height(),

@@ -1,8 +1,12 @@
-//! Pending edits in the backup: stores those that this device has, takes those that it lacks, and deletes bundles
-//! whose edits the ledger there has.
+//! Exchanges pending edits through the backup. The worker [`Carrying`] uploads the pending edits that this device has,
+//! takes those that it lacks, and deletes the bundles whose edits have reached the ledger in the backup.
 //!
-//! Every device does this for all authors, and relies only on bundles that it has read itself. So a damaged, forged or
-//! deleted one is replaced by any device that has its edits.
+//! This is how two PCs that are never on at the same time see each other's work: without a majority no block is
+//! decided, so a new photo or tag travels as a bundle.
+//!
+//! Every device does this for the edits of all authors, and relies only on bundles that it has read or written itself.
+//! If it trusted the listing, one damaged or forged file could hide that some edits are in no backup. As it is, any
+//! device that has those edits uploads them again.
 
 mod gone;
 
@@ -31,23 +35,25 @@ pub(crate) use gone::{left_out_of_restore, of_other_branches, take_for_restore};
 
 pub use gone::take_before_removal;
 
-/// The shortest time between two listings. It doubles while nothing new is found.
+/// The shortest pause between two listings. The pause doubles while nothing new is found.
 const LIST_PAUSE_MIN: Duration = Duration::from_secs(2);
 
-/// After this time all bundles are read again.
+/// After this time all bundles are read again, so that damage is noticed.
 const READ_AGAIN_AFTER: Duration = Duration::from_hours(24);
 
-/// The bundles of the open backup. Locked by the task that works with them.
+/// What this device knows about the bundles in the open backup.
 #[derive(Default)]
 pub(crate) struct Bundles {
-    /// The opening of the backup, and when it was first listed.
-    of: Option<(u64, Instant)>,
-    /// The members and the number of branches by which the bundles were judged.
-    household: (Vec<DeviceId>, usize),
+    /// The [`BackupStore::opening`] for which `listing` is valid, and when that was first listed.
+    opening: Option<(u64, Instant)>,
+    /// The members and the number of branches at the time at which the bundles were judged.
+    members: Vec<DeviceId>,
+    branch_count: usize,
+    /// Each bundle, and what reading it has shown.
     listing: Listing<BundleFile>,
 }
 
-/// The bundles in a backup.
+/// Lets the core's [`pending::take`] read bundles from a backup.
 struct StoredBundles<'a>(&'a BackupStore);
 
 impl Source for StoredBundles<'_> {
@@ -58,6 +64,7 @@ impl Source for StoredBundles<'_> {
     }
 }
 
+/// Lists the bundles, all as unread. Files whose label is no edit range are left out.
 async fn list(store: &BackupStore) -> Result<Listing<BundleFile>> {
     let files = store.bundles().await.map_err(store_error)?.into_iter();
     Ok(files
@@ -66,8 +73,9 @@ async fn list(store: &BackupStore) -> Result<Listing<BundleFile>> {
 }
 
 impl Bundles {
-    fn knows(&self, store: &BackupStore) -> bool {
-        self.of.is_some_and(|(opening, since)| {
+    /// Whether the listing belongs to this opening of the backup, and is younger than [`READ_AGAIN_AFTER`].
+    fn is_current(&self, store: &BackupStore) -> bool {
+        self.opening.is_some_and(|(opening, since)| {
             opening == store.opening() && since.elapsed() < READ_AGAIN_AFTER
         })
     }
@@ -75,40 +83,43 @@ impl Bundles {
     /// Lists the bundles, reads the unknown ones and shows their edits. Returns whether any edits were new.
     async fn fetch(&mut self, backup: &Backup, store: &BackupStore) -> Result<bool> {
         let node = backup.node();
-        let before_strangers = gone::strangers(&self.listing);
-        if !self.knows(store) {
-            backup.connection().note(|status| status.backed_up = None);
+        let foreign_before = gone::foreign_bundles(&self.listing);
+        if !self.is_current(store) {
+            backup
+                .connection()
+                .update_status(|status| status.flushed_at = None);
             store.reach().await.map_err(store_error)?;
             self.listing.clear();
         }
-        let household = (
-            node.status().members.iter().map(|one| one.id).collect(),
-            node.branches().len(),
-        );
-        if self.household != household {
-            self.household = household;
+        let members = Vec::from_iter(node.status().members.iter().map(|member| member.id));
+        let branch_count = node.branches().len();
+        // A new member or branch can make a refused bundle usable, so all but the good bundles are judged again.
+        if self.members != members || self.branch_count != branch_count {
+            (self.members, self.branch_count) = (members, branch_count);
             self.listing.retain(|_, finding| *finding == Finding::Good);
         }
         let mut listing = list(store).await?;
         for (key, finding) in &mut listing {
             *finding = self.listing.get(key).copied().unwrap_or(Finding::Open);
         }
-        let before = std::mem::replace(&mut self.listing, listing);
-        let gone = before
+        // A bundle is deleted only after its edits are decided. If a good bundle with pending edits has vanished, the
+        // backup may have been set back to an earlier state.
+        let previous = std::mem::replace(&mut self.listing, listing);
+        let vanished = previous
             .into_iter()
             .filter(|(key, finding)| *finding == Finding::Good && !self.listing.contains_key(key));
         let holdings = node
-            .holding(gone.map(|((range, _), _)| range).collect())
+            .holding(vanished.map(|((range, _), _)| range).collect())
             .await;
         if holdings
             .map_err(|error| backup.submit_error(error))?
             .contains(&Holding::Pending)
         {
-            // The backup may have been put back to an earlier state, so originals may be gone too.
+            // Originals may be gone too, so they are checked.
             backup.connection().notify_disk_change();
         }
-        if !self.knows(store) {
-            self.of = Some((store.opening(), Instant::now()));
+        if !self.is_current(store) {
+            self.opening = Some((store.opening(), Instant::now()));
         }
         let authors: BTreeSet<_> = self
             .listing
@@ -116,9 +127,10 @@ impl Bundles {
             .map(|(range, _)| range.author.device)
             .collect();
         let outdated = pending::outdated_voter(backup, &authors)?;
-        let here = backup.device();
+        let this_device = backup.device();
+        // While a voter runs an outdated version, no new edits of other devices are taken.
         let is_wanted = |range: &EditRange, holding| {
-            outdated.is_none() || range.author.device == here || holding != Holding::Missing
+            outdated.is_none() || range.author.device == this_device || holding != Holding::Missing
         };
         let source = &StoredBundles(store);
         let mut is_new = pending::take(
@@ -129,8 +141,9 @@ impl Bundles {
             is_wanted,
         )
         .await?;
-        // The rest may build on blocks that are only in the backup. Other work reports what is wrong with those.
-        if self.with(Finding::Open).next().is_some()
+        // The remaining bundles may build on blocks that are only in the backup. The worker `NewBlocks` reports any
+        // error.
+        if self.ranges_with(Finding::Open).next().is_some()
             && new_blocks::fetch(backup).await.is_ok_and(|is_new| is_new)
         {
             is_new |= pending::take(
@@ -142,19 +155,24 @@ impl Bundles {
             )
             .await?;
         }
-        let strangers = gone::strangers(&self.listing);
-        if !strangers.is_empty() && strangers != before_strangers {
-            backup.connection().knowledge.other_work.send_replace(());
+        let foreign = gone::foreign_bundles(&self.listing);
+        // The worker `Joining` decides about bundles that may belong to another branch.
+        if !foreign.is_empty() && foreign != foreign_before {
+            backup
+                .connection()
+                .knowledge
+                .adoption_requests
+                .send_replace(());
         }
         if is_new {
-            pace::note_news(backup);
+            pace::note_remote_change(backup);
             updating::update(backup).await?;
         }
         Ok(is_new)
     }
 
-    /// Stores the pending edits that no good bundle has.
-    async fn store(&mut self, backup: &Backup, store: &BackupStore) -> Result<()> {
+    /// Uploads the pending edits that no good bundle contains, and notes in the status that the backup has them all.
+    async fn upload(&mut self, backup: &Backup, store: &BackupStore) -> Result<()> {
         let node = backup.node();
         let state = (node.tip().height, *node.watch_pending().borrow());
         let covered = self.covered();
@@ -164,19 +182,22 @@ impl Bundles {
             let file = store
                 .put_bundle(range.to_bytes(), pending::encode(node, plan).await?)
                 .await;
-            let file =
-                file.inspect_err(|_| backup.connection().note(|status| status.backed_up = None));
+            let file = file.inspect_err(|_| {
+                backup
+                    .connection()
+                    .update_status(|status| status.flushed_at = None);
+            });
             self.listing
                 .insert((range, file.map_err(store_error)?), Finding::Good);
         }
         backup
             .connection()
-            .note(|status| status.backed_up = Some(state));
+            .update_status(|status| status.flushed_at = Some(state));
         Ok(())
     }
 
-    /// Deletes the bundles whose edits are in the backup's ledger, and bad ones that were replaced.
-    async fn tidy(&mut self, backup: &Backup, store: &BackupStore) -> Result<()> {
+    /// Deletes the bundles whose edits are decided, and refused bundles whose edits are in good bundles by now.
+    async fn delete_obsolete(&mut self, backup: &Backup, store: &BackupStore) -> Result<()> {
         let ranges = self.listing.keys().map(|(range, _)| *range).collect();
         let holdings = backup
             .node()
@@ -184,41 +205,45 @@ impl Bundles {
             .await
             .map_err(|error| backup.submit_error(error))?;
         let covered = self.covered();
-        // The devices of another branch would store theirs again.
-        let keeps_others = backup.connection().has_trouble(Work::Diverged);
-        let is_spare = |range: &EditRange, finding, holding| match finding {
-            _ if keeps_others && !self.household.0.contains(&range.author.device) => false,
+        // While another branch is in use, its devices would only upload their deleted bundles again.
+        let is_other_branch_active = backup.connection().has_trouble(Work::Diverged);
+        let is_obsolete = |range: &EditRange, finding, holding| match finding {
+            _ if is_other_branch_active && !self.members.contains(&range.author.device) => false,
             Finding::Open | Finding::Refused(BundleError::Newer) => false,
             Finding::Refused(_) if covered.has(range) => true,
             _ => holding == Holding::Decided,
         };
-        let spare = self
+        let obsolete = self
             .listing
             .iter()
             .zip(holdings)
-            .filter(|((key, finding), holding)| is_spare(&key.0, **finding, *holding));
-        let spare: Vec<_> = spare.map(|((key, _), _)| key.clone()).collect();
-        if spare.is_empty() || backup.connection().has_trouble(Work::Delete) {
+            .filter(|((key, finding), holding)| is_obsolete(&key.0, **finding, *holding));
+        let obsolete: Vec<_> = obsolete.map(|((key, _), _)| key.clone()).collect();
+        if obsolete.is_empty() || backup.connection().has_trouble(Work::Delete) {
             return Ok(());
         }
-        ledger::reach(backup, store, backup.node().tip().height).await?;
-        for key in spare {
+        // The blocks must be in the backup before the bundles go, or a restore would find these edits nowhere.
+        ledger::store_up_to(backup, store, backup.node().tip().height).await?;
+        for key in obsolete {
             store.delete_bundle(&key.1).await.map_err(store_error)?;
             self.listing.remove(&key);
         }
         Ok(())
     }
 
-    fn with(&self, wanted: Finding) -> impl Iterator<Item = EditRange> {
+    /// The edit ranges of the bundles with this finding.
+    fn ranges_with(&self, wanted: Finding) -> impl Iterator<Item = EditRange> {
         self.listing
             .iter()
             .filter(move |(_, finding)| **finding == wanted)
             .map(|((range, _), _)| *range)
     }
 
+    /// The edits that good bundles contain.
     fn covered(&self) -> Covered {
         let mut ends = BTreeMap::<(Owner, u64), u64>::new();
-        for range in self.with(Finding::Good) {
+        // The listing is sorted by author and start, so a range can only extend the last run.
+        for range in self.ranges_with(Finding::Good) {
             match ends.iter_mut().next_back() {
                 Some(((author, _), end)) if *author == range.author && *end >= range.start => {
                     *end = range.end.max(*end);
@@ -229,7 +254,7 @@ impl Bundles {
         Covered(ends)
     }
 
-    /// Says which changes in the backup are not shown here, and why.
+    /// Shows in the status why changes in the backup are not shown on this device, or clears that problem.
     fn report(&self, backup: &Backup, store: &BackupStore) -> Result<()> {
         let names = BTreeMap::from_iter(backup.projection().view().devices()?);
         let name = |range: &EditRange| {
@@ -248,14 +273,14 @@ impl Bundles {
             .listing
             .iter()
             .filter(|((range, _), finding)| **finding != Finding::Late && !covered.has(range));
-        // A refused bundle is the reason why others wait.
+        // A refused bundle is reported first, because it is the reason why the open bundles wait.
         let trouble = unused
             .min_by_key(|(_, finding)| **finding == Finding::Open)
             .and_then(|((range, _), finding)| {
-                let is_gone = !self.household.0.contains(&range.author.device)
+                let is_removed = !self.members.contains(&range.author.device)
                     && names.contains_key(&range.author.device);
                 let name = name(range);
-                let why = why_unused(*finding, outdated.as_deref(), is_gone)?;
+                let why = why_unused(*finding, outdated.as_deref(), is_removed)?;
                 let unused = about_device(messages::BUNDLE_UNUSED, name);
                 Some(
                     unused
@@ -273,13 +298,14 @@ impl Bundles {
     }
 }
 
-/// Why a bundle is not used, and the remedy.
-fn why_unused(finding: Finding, outdated: Option<&str>, is_gone: bool) -> Option<Message> {
+/// Why a bundle is not used, and the remedy. `outdated` names a voter that needs an update. `is_removed` says that the
+/// author is no member any more.
+fn why_unused(finding: Finding, outdated: Option<&str>, is_removed: bool) -> Option<Message> {
     Some(match finding {
         Finding::Refused(error) => {
             let advice = match error {
                 BundleError::Newer => messages::UPDATE_HERE,
-                _ if is_gone => messages::IMPORT_AGAIN,
+                _ if is_removed => messages::IMPORT_AGAIN,
                 _ => messages::STORE_AGAIN,
             };
             advice.with_part("why", why_refused(error))
@@ -292,10 +318,11 @@ fn why_unused(finding: Finding, outdated: Option<&str>, is_gone: bool) -> Option
     })
 }
 
-/// The edits in good bundles: the end of each run of them, by its author and start.
+/// The edits in good bundles, merged into runs: the end of each run, by its author and start.
 struct Covered(BTreeMap<(Owner, u64), u64>);
 
 impl Covered {
+    /// Whether one run contains all edits of `range`.
     fn has(&self, range: &EditRange) -> bool {
         let run = self
             .0
@@ -305,49 +332,53 @@ impl Covered {
     }
 }
 
-/// Returns once a restore from this backup would bring back every edit that this device has now.
+/// Uploads the pending edits and the blocks that the backup lacks. When this succeeds, the backup has every edit that
+/// this device had at the call.
 pub(crate) async fn flush(backup: &Backup, store: &BackupStore) -> Result<()> {
     if *backup.node().watch_pending().borrow() > 0 {
         let mut bundles = backup.state.bundles.lock().await;
-        if !bundles.knows(store) {
+        if !bundles.is_current(store) {
             bundles.fetch(backup, store).await?;
         }
-        bundles.store(backup, store).await?;
+        bundles.upload(backup, store).await?;
     }
-    // Afterwards, because some of the edits may have been decided in the meantime.
-    ledger::reach(backup, store, backup.node().tip().height).await
+    // The blocks come last, because some pending edits may have been decided in the meantime.
+    ledger::store_up_to(backup, store, backup.node().tip().height).await
 }
 
-/// Reads all bundles again, so that damaged ones are replaced.
+/// Reads all bundles again, and uploads the edits of those that are damaged.
 pub(crate) async fn read_again(backup: &Backup, store: &BackupStore) -> Result<()> {
     let mut bundles = backup.state.bundles.lock().await;
-    bundles.of = None;
+    bundles.opening = None;
     bundles.fetch(backup, store).await?;
-    bundles.store(backup, store).await
+    bundles.upload(backup, store).await
 }
 
-/// Shows the pending edits that are in the backup now. Returns false if some of them have to wait.
+/// Takes the pending edits that are in the backup now. Returns false if some bundle cannot be taken yet, for example
+/// because it builds on missing edits or needs a newer version.
 pub(crate) async fn fetch_all(backup: &Backup, store: &BackupStore) -> Result<bool> {
     let mut bundles = backup.state.bundles.lock().await;
     bundles.fetch(backup, store).await?;
     Ok(bundles
-        .with(Finding::Open)
-        .chain(bundles.with(Finding::Refused(BundleError::Newer)))
+        .ranges_with(Finding::Open)
+        .chain(bundles.ranges_with(Finding::Refused(BundleError::Newer)))
         .next()
         .is_none())
 }
 
-/// Keeps the pending edits of this device and of the backup the same.
+/// The worker that keeps the pending edits of this device and of the backup the same.
 #[derive(Default)]
 pub(crate) struct Carrying {
-    listed: Option<Instant>,
+    /// When the bundles were last listed.
+    listed_at: Option<Instant>,
+    /// The time from that listing to the next.
     pause: Duration,
 }
 
 impl Worker<Backup> for Carrying {
     const WORK: power::Work = power::Work::Essential;
     const ERRORS: Errors<Backup> =
-        Errors::Shown(|backup, error| backup.connection().report(Work::Bundles, error));
+        Errors::Shown(|backup, error| backup.connection().report_round(Work::Bundles, error));
     const TRIGGERS: &'static [Trigger] = &[
         Trigger::Pending,
         Trigger::Ledger,
@@ -367,18 +398,19 @@ impl Worker<Backup> for Carrying {
         };
         let store = store?;
         let mut members = backup.node().status().members.into_iter();
-        let look = if members.any(|one| !one.reachable && one.role != Role::Bucket) {
+        // Devices in reach send their edits directly, so the backup is asked less often while all are in reach.
+        let pauses = if members.any(|member| !member.reachable && member.role != Role::Bucket) {
             pace::BUNDLES
         } else {
             pace::LATE_BUNDLES
         };
-        let longest = pace::pause(backup, &store, &look);
+        let longest = pace::pause(backup, &store, &pauses);
         self.pause = self.pause.min(longest);
         let mut bundles = backup.state.bundles.lock().await;
-        if !bundles.knows(&store)
+        if !bundles.is_current(&store)
             || self
-                .listed
-                .is_none_or(|listed| listed.elapsed() >= self.pause)
+                .listed_at
+                .is_none_or(|listed_at| listed_at.elapsed() >= self.pause)
         {
             let is_new = bundles.fetch(backup, &store).await?;
             self.pause = if is_new {
@@ -386,21 +418,22 @@ impl Worker<Backup> for Carrying {
             } else {
                 (self.pause * 2).clamp(LIST_PAUSE_MIN, longest)
             };
-            self.listed = Some(Instant::now());
+            self.listed_at = Some(Instant::now());
         }
-        let stored = bundles.store(backup, &store).await;
-        // A restored device deletes nothing by itself.
-        let tidied = if backup.belongs() {
-            bundles.tidy(backup, &store).await
+        // An upload that fails must not prevent the deletions and the report, so its error is returned last.
+        let uploaded = bundles.upload(backup, &store).await;
+        // A restored device deletes nothing before its first change.
+        let deleted = if backup.belongs() {
+            bundles.delete_obsolete(backup, &store).await
         } else {
             Ok(())
         };
         bundles.report(backup, &store)?;
-        stored.and(tidied)?;
+        uploaded.and(deleted)?;
         Ok(Next::Within(
             self.pause.saturating_sub(
-                self.listed
-                    .map_or(Duration::ZERO, |listed| listed.elapsed()),
+                self.listed_at
+                    .map_or(Duration::ZERO, |listed_at| listed_at.elapsed()),
             ),
         ))
     }

@@ -1,4 +1,7 @@
-//! Remembers across restarts that a backup must be checked for missing originals.
+//! Remembers across restarts that a backup must be checked with a sample of its originals.
+//!
+//! The request is a file in the library's folder, one for each backup disk. `checking` saves its progress in that file,
+//! and deletes the file when the check is complete.
 
 use std::path::{Path, PathBuf};
 
@@ -8,7 +11,7 @@ use kinfolio_core::folder::layout::Layout;
 
 use crate::Backup;
 
-/// Notes that the backup with this name must be checked from the first original on.
+/// Requests a check of the backup with this name from the first original on, and wakes the worker `Checking`.
 pub(crate) fn request_check(backup: &Backup, name: &str) {
     let file = StateFile::text(path(backup.layout(), name));
     if let Err(error) = file.write(&String::new()) {
@@ -17,12 +20,13 @@ pub(crate) fn request_check(backup: &Backup, name: &str) {
     backup.connection().notify_disk_change();
 }
 
+/// The file that exists while a check of the backup with this name is requested.
 pub(crate) fn path(layout: &Layout, name: &str) -> PathBuf {
-    of_disk(&layout.backup_check(), name)
+    for_disk(&layout.backup_check(), name)
 }
 
-/// The file with this progress for the backup with this name, if several disks alternate.
-pub(crate) fn of_disk(file: &Path, name: &str) -> PathBuf {
+/// The variant of a state file for the backup with this name. Each further disk has its id as the file's extension.
+pub(crate) fn for_disk(file: &Path, name: &str) -> PathBuf {
     match disk_of(name) {
         None => file.to_path_buf(),
         Some(disk) => file.with_extension(disk),

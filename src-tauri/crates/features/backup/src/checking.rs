@@ -1,9 +1,12 @@
-//! Checks all originals that a backup should hold. Missing and damaged ones are removed from the records in the ledger,
-//! so that they are stored again.
+//! Checks that the backup still has the originals that the ledger lists there. A missing or damaged original is
+//! recorded as lost, so that it stops counting as a copy and `storing` uploads it again.
 //!
-//! Whenever the backup is opened, one listing gives the length of every original: the same address may lead to an older
-//! copy, another disk or another provider by now. A scrub, or a reason for doubt such as a missing marker, also hashes
-//! a random sample. Its progress is saved for each backup, so it continues after a restart or a swap of disks.
+//! Whenever the backup is opened, one listing gives the length of every original. The same address may lead to an older
+//! copy, another disk or another provider by now. For example, somebody puts last year's clone of the disk in its
+//! place: without the check, this year's photos would still be called safe.
+//!
+//! A scrub, or a reason for doubt such as a missing marker, also hashes a random sample. The progress of that is saved
+//! for each backup (`check_request`), so it continues after a restart or a swap of disks.
 //!
 //! Each check also finds out what a cloud does: which originals it has archived, and what becomes of deleted files.
 
@@ -33,28 +36,29 @@ use crate::work::Work;
 use crate::{Backup, check_request, new_blocks};
 
 /// Photos looked up in one step.
-const LOOK_MAX: usize = 1024;
+const PHOTOS_PER_STEP: usize = 1024;
 
 /// Originals checked in parallel.
-const AT_ONCE: usize = 8;
+const CHECKS_AT_ONCE: usize = 8;
 
-/// About this many bytes are hashed in one check of a folder, and of a cloud, which charges for downloads.
+/// About this many bytes are hashed in one check of a folder.
 const FOLDER_SAMPLE_BYTES: u64 = 8 << 30;
+/// The same for a cloud, which charges for downloads.
 const CLOUD_SAMPLE_BYTES: u64 = 256 << 20;
 
 /// Pause while the backup cannot be checked yet.
-const LATER: Duration = Duration::from_secs(10);
+const NOT_READY_PAUSE: Duration = Duration::from_secs(10);
 
-/// So often archived originals are looked at again, and the end of the credentials is compared with the date.
+/// This often, archived originals are checked again, and the expiry of the credentials is compared with the date.
 const DAY: Duration = Duration::from_hours(24);
 
-/// So long before their end, credentials count as a problem.
+/// Credentials count as a problem from this long before they expire.
 const EXPIRY_WARNING_MS: i64 = 30 * 86_400_000;
 
-/// Checks the connected backup if it is marked.
+/// The worker that checks the backup after each disk change, which includes each opening.
 #[derive(Default)]
 pub(crate) struct Checking {
-    /// The number of disk changes when the store was last examined, and the time of that.
+    /// The count of disk changes when [`examine`] last ran, and the time of that.
     examined: Option<(u64, Instant)>,
 }
 
@@ -62,43 +66,48 @@ impl Worker<Backup> for Checking {
     const WORK: power::Work = power::Work::Essential;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> =
-        Errors::Shown(|backup, error| backup.connection().report(Work::Check, error));
+        Errors::Shown(|backup, error| backup.connection().report_round(Work::Check, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::BackupDisk, Trigger::Household];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let connection = backup.connection();
         let opened = connection.open().await.transpose();
-        if let Err(Some(BackupStoreError::Archived { store, .. })) =
+        // If the backup does not open because a file is archived, no original can be read there.
+        if let Err(Some(BackupStoreError::Archived { backup: name, .. })) =
             opened.as_ref().map_err(as_store_error)
-            && connection.archived.set(store, None)
+            && connection.archived.set(name, None)
         {
             connection.notify_disk_change();
         }
         let Some(store) = opened? else {
             return Ok(Next::Change);
         };
+        // People may have moved the originals back, so a check is started once a day.
         if connection.has_trouble(Work::Archived)
             && self.examined.is_some_and(|(_, at)| at.elapsed() >= DAY)
         {
             self.examined = None;
             connection.notify_disk_change();
         }
-        let occasion = *connection.disk_changes().borrow();
+        let disk_changes = *connection.disk_changes().borrow();
         if connection
             .status()
-            .is_none_or(|status| status.checked != Some(occasion))
+            .is_none_or(|status| status.checked != Some(disk_changes))
         {
             if !store.is_marked() || !backup.may_record() {
-                return Ok(Next::Within(LATER));
+                return Ok(Next::Within(NOT_READY_PAUSE));
             }
             record_disk(backup, &store.to_string()).await?;
             check(backup, &store, false).await?;
-            connection.note(|status| status.checked = Some(occasion));
+            connection.update_status(|status| status.checked = Some(disk_changes));
         }
-        // This writes, so it can fail while the originals are in order.
-        if self.examined.is_none_or(|(before, _)| before != occasion) {
+        // Examining writes a test file, so it can fail while the originals are in order. It therefore comes second.
+        if self
+            .examined
+            .is_none_or(|(before, _)| before != disk_changes)
+        {
             examine(backup, &store).await?;
-            self.examined = Some((occasion, Instant::now()));
+            self.examined = Some((disk_changes, Instant::now()));
         }
         warn_of_expiry(backup);
         Ok(Next::Within(DAY))
@@ -119,19 +128,22 @@ pub(crate) async fn check_now(backup: &Backup, store: &BackupStore) -> Result<us
     archived.map_or(Ok(lost), |error| Err(error.into()))
 }
 
-/// Shows what the cloud does.
+/// Finds out how a cloud treats files, and shows that in the status. A refusal to delete counts as a problem.
 async fn examine(backup: &Backup, store: &BackupStore) -> Result<()> {
     let mut remarks = store.examine().await.map_err(store_error)?;
-    for refusal in remarks.extract_if(.., |one| one.kind == RemarkKind::RefusesDeletion) {
+    for refusal in remarks.extract_if(.., |remark| remark.kind == RemarkKind::RefusesDeletion) {
         backup.connection().report_problem(
             Work::Delete,
             Trouble::coded("bucket_keeps_files", refusal.text),
         );
     }
-    backup.connection().note(|status| status.remarks = remarks);
+    backup
+        .connection()
+        .update_status(|status| status.remarks = remarks);
     Ok(())
 }
 
+/// Reports a problem if the credentials expire within [`EXPIRY_WARNING_MS`], and clears it otherwise.
 fn warn_of_expiry(backup: &Backup) {
     let soon = now_ms() + EXPIRY_WARNING_MS;
     let mut remarks = backup
@@ -139,7 +151,8 @@ fn warn_of_expiry(backup: &Backup) {
         .status()
         .into_iter()
         .flat_map(|status| status.remarks);
-    match remarks.find(|one| matches!(one.kind, RemarkKind::TokenExpires { at_ms } if at_ms < soon))
+    match remarks
+        .find(|remark| matches!(remark.kind, RemarkKind::TokenExpires { at_ms } if at_ms < soon))
     {
         Some(remark) => backup.connection().report_problem(
             Work::Expiry,
@@ -149,35 +162,40 @@ fn warn_of_expiry(backup: &Backup) {
     }
 }
 
-/// Returns the number of originals that were missing or damaged, and the error about archived ones. It takes a sample
-/// if `wants_sample`, or as far as a requested one is still due.
+/// Compares the backup with the ledger's records. Returns the number of originals that were missing or damaged, and the
+/// error about archived originals.
+///
+/// A sample is hashed if `wants_sample`, and also for the photos that a requested check has not reached yet.
 async fn check(
     backup: &Backup,
     store: &BackupStore,
     wants_sample: bool,
 ) -> Result<(usize, Option<BackupError>)> {
-    let _turn = backup.state.checking.lock().await;
-    // Originals that were purged while this device was off must not be stored again. Other work reports any error.
+    let _guard = backup.state.check_lock.lock().await;
+    // Originals that were purged while this device was off must not be reported as lost, so new blocks come first. The
+    // worker `NewBlocks` reports any error.
     if new_blocks::fetch(backup).await.is_ok_and(|is_new| is_new) {
         updating::update(backup).await?;
     }
     let name = store.to_string();
     let path = check_request::path(backup.layout(), &name);
     let progress = StateFile::json(path.clone());
+    // `None` if no check is requested, and `Some(None)` if a requested check has no progress yet.
     let sampled_to = path.exists().then(|| progress.read_cache());
     let inventory = store.inventory().await.map_err(store_error)?;
     let mut seen = Cursor::default();
     let mut lost = 0;
     let mut archived = BTreeSet::new();
     loop {
-        let (stored, upto) = stored(backup, &name, seen).await?;
+        let (stored, upto) = recorded_originals(backup, &name, seen).await?;
         let is_due = sampled_to.is_some_and(|height| upto.height >= height);
         let budget = match is_due || wants_sample {
             true if store.is_folder() => FOLDER_SAMPLE_BYTES,
             true => CLOUD_SAMPLE_BYTES,
             false => 0,
         };
-        let faults = faults(backup, &name, &inventory, stored, budget).await?;
+        let faults = find_faults(backup, &name, &inventory, stored, budget).await?;
+        // If the disk was pulled out meanwhile, the faults say nothing about the backup.
         if !store.is_in_place() {
             return Err(store_error(BackupStoreError::Replaced {
                 backup: store.local_name(),
@@ -186,7 +204,7 @@ async fn check(
         lost += faults.missing.len();
         archived.extend(faults.archived);
         if backup.may_record() {
-            take_back(backup, &name, &faults.missing).await?;
+            record_lost(backup, &name, &faults.missing).await?;
         }
         if std::mem::replace(&mut seen, upto) == upto {
             break;
@@ -209,20 +227,23 @@ async fn check(
     Ok((lost, show_archived(backup, name, archived)))
 }
 
-/// Notes which originals are archived now. Returns the error about them, if there are any.
+/// Saves and shows which originals are archived in the backup `name`. Returns the error about them, if there are any.
 fn show_archived(
     backup: &Backup,
-    backup: String,
+    name: String,
     originals: BTreeSet<FileHash>,
 ) -> Option<BackupError> {
     let connection = backup.connection();
     let count = originals.len();
-    connection.note(|status| status.archived = count as u64);
-    if connection.archived.set(&store, Some(originals)) {
+    connection.update_status(|status| status.archived = count as u64);
+    if connection.archived.set(&name, Some(originals)) {
         // The safe photos are counted again.
         connection.notify_disk_change();
     }
-    let error = (count > 0).then_some(BackupError::Archived { store, count });
+    let error = (count > 0).then_some(BackupError::Archived {
+        backup: name,
+        count,
+    });
     match &error {
         Some(error) => connection.report_problem(
             Work::Archived,
@@ -233,7 +254,8 @@ fn show_archived(
     error
 }
 
-/// Tells the other devices whether the backup's folder is on this device's disk. They cannot see that.
+/// Records in the ledger whether the backup's folder is on the disk of this device's library. One broken disk would
+/// then destroy both copies, and the other devices cannot see that for themselves.
 async fn record_disk(backup: &Backup, name: &str) -> Result<()> {
     let address = address_of(name).to_owned();
     let Some(is_on_own_disk) = backup.connection().is_on_own_disk(&address) else {
@@ -246,63 +268,71 @@ async fn record_disk(backup: &Backup, name: &str) -> Result<()> {
     record_folder(backup, found).await
 }
 
-/// Records this device's backup folder, unless the ledger has it already.
+/// Records this device's backup folder, unless the ledger has it already or the feature level is too low.
 pub(crate) async fn record_folder(backup: &Backup, found: BackupFolder) -> Result<()> {
     let view = backup.projection().view();
-    let is_news = view.levels()?.level() >= FeatureLevel::BACKUP_FOLDERS
+    let is_new = view.levels()?.level() >= FeatureLevel::BACKUP_FOLDERS
         && view.backup_folders()?.get(&backup.device().0) != Some(&found);
     drop(view);
-    if is_news {
+    if is_new {
         send(backup, vec![LibraryEdit::BackupFound(found).encode()]).await?;
     }
     Ok(())
 }
 
-/// An original, its name in the backup, and its length in bytes.
-type Stored = (FileHash, OriginalId, u64);
+/// An original, its id in the backup, and its length in bytes.
+type RecordedOriginal = (FileHash, OriginalId, u64);
 
-/// A batch of originals that the ledger lists in this backup, from photos that changed after a
-/// cursor, and the cursor that the batch reaches.
-async fn stored(backup: &Backup, name: &str, seen: Cursor) -> Result<(Vec<Stored>, Cursor)> {
+/// The originals that the ledger lists in the backup `name`, among the next photos that changed after the cursor
+/// `seen`. Also returns the cursor after those photos.
+async fn recorded_originals(
+    backup: &Backup,
+    name: &str,
+    seen: Cursor,
+) -> Result<(Vec<RecordedOriginal>, Cursor)> {
     let name = name.to_owned();
-    let look = backup.read(move |catalog| {
-        let (ids, upto) = catalog.changes(seen, LOOK_MAX)?;
+    let read = backup.read(move |catalog| {
+        let (ids, upto) = catalog.changes(seen, PHOTOS_PER_STEP)?;
         let mut stored = Vec::new();
         for id in ids {
-            let is_stored = catalog.stored(&id)?.iter().any(|(one, _)| *one == name);
+            let is_stored = catalog
+                .stored(&id)?
+                .iter()
+                .any(|(holder, _)| *holder == name);
             if is_stored && let Some(photo) = catalog.photo(&id)? {
                 stored.push((id, original_id(id, catalog.generation(&id)?), photo.size));
             }
         }
         Ok((stored, upto))
     });
-    look.await
+    read.await
 }
 
 /// The originals of a batch that a restore could not read.
 #[derive(Default)]
 struct Faults {
-    /// They are missing, have the wrong length, or are damaged and were in the sample.
+    /// Originals that are missing, have the wrong length, or were in the sample and are damaged.
     missing: Vec<FileHash>,
     archived: Vec<FileHash>,
 }
 
-/// Checks a batch. The sample of all batches together has about `budget` bytes.
-async fn faults(
+/// Checks a batch of originals. The sample of all batches together has about `budget` bytes.
+async fn find_faults(
     backup: &Backup,
     name: &str,
     inventory: &Inventory,
-    stored: Vec<Stored>,
+    stored: Vec<RecordedOriginal>,
     budget: u64,
 ) -> Result<Faults> {
-    let looks = stored.into_iter().map(|(id, object, size)| async move {
-        // Listings do not show every kind of archive.
+    let checks = stored.into_iter().map(|(id, object, size)| async move {
+        // Listings do not show every kind of archive, so the store is asked about each original that was archived
+        // before.
         let is_doubted = backup.connection().archived.has(name, &id);
         (id, inventory.check(object, size, budget, is_doubted).await)
     });
-    let mut looks = stream::iter(looks).buffer_unordered(AT_ONCE);
+    let mut checks = stream::iter(checks).buffer_unordered(CHECKS_AT_ONCE);
     let mut faults = Faults::default();
-    while let Some((id, found)) = looks.next().await {
+    while let Some((id, found)) = checks.next().await {
         match found {
             Ok(()) => {}
             Err(BackupStoreError::Archived { .. }) => faults.archived.push(id),
@@ -316,10 +346,10 @@ async fn faults(
 }
 
 /// Records in the ledger that the backup does not hold these originals.
-pub(crate) async fn take_back(backup: &Backup, name: &str, missing: &[FileHash]) -> Result<()> {
-    for part in missing.chunks(PHOTOS_PER_PAYLOAD) {
+pub(crate) async fn record_lost(backup: &Backup, name: &str, missing: &[FileHash]) -> Result<()> {
+    for chunk in missing.chunks(PHOTOS_PER_PAYLOAD) {
         let edit = LibraryEdit::Lost {
-            originals: part.to_vec(),
+            originals: chunk.to_vec(),
             backup: Some(name.to_owned()),
         };
         send(backup, vec![edit.encode()]).await?;

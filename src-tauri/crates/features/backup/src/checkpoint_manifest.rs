@@ -1,5 +1,6 @@
-//! The manifest of a checkpoint in the backup. It says which household and block the checkpoint belongs
-//! to, and identifies its content.
+//! The manifest of a checkpoint in the backup: a small JSON file that says which household and block the checkpoint
+//! belongs to, and that has the hash and length of its content. Manifests are numbered from 0. `checkpoints` writes
+//! them, and `restore` reads them.
 
 use bytes::Bytes;
 use kinfolio_backup_branches::store_error;
@@ -18,7 +19,7 @@ pub(crate) struct CheckpointManifest {
     pub(crate) format: u64,
     /// The household.
     pub(crate) household: HouseholdId,
-    /// The last block in it.
+    /// The last block that the checkpoint includes.
     pub(crate) tip: Tip,
     /// The approximate number of edits in the ledger at that block.
     pub(crate) edits: u64,
@@ -28,9 +29,9 @@ pub(crate) struct CheckpointManifest {
     pub(crate) size: u64,
 }
 
-/// The manifest in its stored form.
+/// The manifest as it is stored. The names of the fields are part of the backup's format.
 #[derive(Serialize, Deserialize)]
-struct Written {
+struct StoredManifest {
     format: u64,
     household: String,
     height: u64,
@@ -41,7 +42,7 @@ struct Written {
 }
 
 impl CheckpointManifest {
-    /// The identification of its content.
+    /// What `backup-store` needs to find and verify the content.
     pub(crate) fn content(&self) -> Content {
         Content {
             height: self.tip.height,
@@ -51,12 +52,12 @@ impl CheckpointManifest {
     }
 
     /// Whether this version of Kinfolio can read its content.
-    pub(crate) fn is_legible(&self) -> bool {
+    pub(crate) fn is_readable(&self) -> bool {
         self.format == CHECKPOINT_FORMAT
     }
 
     pub(crate) fn encode(&self) -> Bytes {
-        let written = Written {
+        let stored = StoredManifest {
             format: self.format,
             household: self.household.to_string(),
             height: self.tip.height,
@@ -65,34 +66,35 @@ impl CheckpointManifest {
             sha256: hex::encode(self.sha256),
             bytes: self.size,
         };
-        serde_json::json!(written).to_string().into()
+        serde_json::json!(stored).to_string().into()
     }
 
     /// Parses a manifest. `None` if the bytes are not a valid manifest.
     pub(crate) fn decode(bytes: &[u8]) -> Option<Self> {
-        let written: Written = serde_json::from_slice(bytes).ok()?;
+        let stored: StoredManifest = serde_json::from_slice(bytes).ok()?;
         let mut sha256 = [0; 32];
-        hex::decode_to_slice(&written.sha256, &mut sha256).ok()?;
+        hex::decode_to_slice(&stored.sha256, &mut sha256).ok()?;
         Some(Self {
-            format: written.format,
-            household: written.household.parse().ok()?,
+            format: stored.format,
+            household: stored.household.parse().ok()?,
             tip: Tip {
-                height: written.height,
-                hash: written.block.parse().ok()?,
+                height: stored.height,
+                hash: stored.block.parse().ok()?,
             },
-            edits: written.edits,
+            edits: stored.edits,
             sha256,
-            size: written.bytes,
+            size: stored.bytes,
         })
     }
 }
 
-/// The number of the last manifest. The search starts at a manifest that is known to exist.
-pub(crate) async fn last_manifest(store: &BackupStore, noted: Option<u64>) -> Result<Option<u64>> {
-    Numbered::Cards.last(store, noted).await
+/// The number of the last manifest, or `None` if there is none. `hint` is a number that existed earlier, and shortens
+/// the search.
+pub(crate) async fn last_manifest(store: &BackupStore, hint: Option<u64>) -> Result<Option<u64>> {
+    Numbered::Manifests.last(store, hint).await
 }
 
-/// The manifest with this number. `None` if it cannot be read.
+/// The manifest with this number. `None` if it is missing or damaged.
 pub(crate) async fn read_manifest(
     store: &BackupStore,
     number: u64,

@@ -1,4 +1,5 @@
-//! Chooses another backup for the household.
+//! Checks and records a person's choice of a backup. `library/household/settings.rs` calls this when a person changes
+//! the household's settings.
 
 use std::time::Duration;
 
@@ -17,17 +18,16 @@ use crate::error::BackupError;
 use crate::local::FoundFolder;
 use crate::marker::placeholder;
 
-/// How long to wait for a backup's contents to be checked. After that a setting is accepted
-/// unchecked.
-const ASK: Duration = Duration::from_secs(5);
+/// How long this module waits for a backup to answer. After that, the choice is accepted without a check.
+const ANSWER_TIME_MAX: Duration = Duration::from_secs(5);
 
-/// Rejects a backup that should be encrypted but holds unencrypted data, or the other way round. A
-/// backup that cannot be checked is accepted; [`status`] reports its problems later.
+/// Rejects a backup that should be encrypted but holds unencrypted data, or the other way round. A backup that cannot
+/// be reached is accepted, and the status reports its problems later.
 pub async fn check_kind(backup: &Backup, address: &str, encrypted: bool) -> Result<()> {
     let Ok(store) = connect(backup.layout().root(), address) else {
         return Ok(());
     };
-    match tokio::time::timeout(ASK, store.contents()).await {
+    match tokio::time::timeout(ANSWER_TIME_MAX, store.contents()).await {
         Ok(Ok(contents)) => match store.unfit(contents, encrypted) {
             Some(unfit) => Err(store_error(unfit)),
             None => Ok(()),
@@ -47,37 +47,40 @@ pub fn normal_address(given: &str) -> Result<String> {
         .to_string())
 }
 
-/// Records a change of the settings that may choose another backup.
+/// Records a change of the settings. If the change chooses another backup, this first prepares the new folder.
 ///
 /// # Errors
 /// The ledger or this device's notes cannot be written.
 pub async fn record(backup: &Backup, change: SettingsChange) -> Result<CommitState> {
     let local = backup.connection().local();
-    let other = change
+    let new_backup = change
         .backup
         .as_ref()
-        .filter(|store| **store != settings(backup).backup);
-    if let Some(other) = other {
-        // The new folder is meant as it is on this device, so the old one must not stand in for it.
-        local.change(|local| local.folder = None)?;
-        if let Some(address) = other {
+        .filter(|chosen| **chosen != settings(backup).backup);
+    if let Some(new_backup) = new_backup {
+        // The person means the new path as it is on this device, so the folder that was found last must not replace it.
+        local.update(|local| local.folder = None)?;
+        if let Some(address) = new_backup {
             claim_folder(backup, address).await?;
         }
     }
-    let _alone = backup.state.choosing.lock().await;
+    let _guard = backup.state.settings_lock.lock().await;
     let chooses_backup = change.backup.is_some();
-    let settled = record_settings(backup, change).await?;
+    let commit = record_settings(backup, change).await?;
     if chooses_backup {
-        local.change(|local| local.restored_from = None)?;
+        // A person's choice overrides the backup that a restore would record (`restore/backup_choice.rs`).
+        local.update(|local| local.restored_from = None)?;
         backup
             .projection()
             .follow_settings(&*backup.copies().known_backup)?;
     }
-    Ok(settled)
+    Ok(commit)
 }
 
-/// Leaves a placeholder in a folder that has no backup yet. Without it, an empty mount point would become the backup if
-/// the disk were unplugged before the first write. If the folder is missing or read-only, the status says so later.
+/// Leaves a placeholder file in a folder that has no backup yet, and records the folder as taken.
+///
+/// If the disk were unplugged before the first write, its empty mount point would otherwise become the backup. With the
+/// record, only a folder that has the placeholder can. If the folder is missing or read-only, the status says so later.
 async fn claim_folder(backup: &Backup, address: &str) -> Result<()> {
     let Ok(store) = connect(backup.layout().root(), address) else {
         return Ok(());
@@ -90,7 +93,7 @@ async fn claim_folder(backup: &Backup, address: &str) -> Result<()> {
         let write = move || is_new && write_durably(&placeholder, b"").is_ok();
         tokio::task::spawn_blocking(write).await.unwrap_or(false)
     };
-    if tokio::time::timeout(ASK, write).await == Ok(true) {
+    if tokio::time::timeout(ANSWER_TIME_MAX, write).await == Ok(true) {
         let local = backup.connection().local();
         let found = FoundFolder::new(address, &store, backup.layout().root());
         let Some(found) = found else {
@@ -98,8 +101,8 @@ async fn claim_folder(backup: &Backup, address: &str) -> Result<()> {
         };
         let address = found.address;
         let is_on_own_disk = found.is_on_own_disk;
-        local.change(|local| local.claimed.extend([address.clone()]))?;
-        // Another PC may have an empty mount point at the same path.
+        local.update(|local| local.claimed.extend([address.clone()]))?;
+        // The ledger gets the record too, because another PC may have an empty mount point at the same path.
         record_folder(
             backup,
             BackupFolder {

@@ -1,8 +1,8 @@
-//! Tasks in the backup that one device does for the whole household. It claims a task through the
-//! ledger, and renews the claim while it works.
+//! Lets one device do a task in the backup for the whole household, so that two PCs do not both upload the same video.
+//! The device claims the task through the ledger, renews the claim while it works, and marks the task as done.
 //!
-//! If a claim is lost, the device does not stop: every task in the backup may be done twice, and
-//! the next device with the claim finds it done.
+//! A claim only saves work, and nothing relies on it for safety: every task in the backup may be done twice. So a
+//! device that loses its claim does not stop, and the next device with the claim finds the work done.
 
 use std::pin::pin;
 use std::time::Duration;
@@ -19,52 +19,58 @@ use crate::error::BackupError;
 /// How long a claim is valid without being renewed.
 pub(crate) const TERM: Duration = Duration::from_secs(120);
 
-/// Time between renewals.
+/// The time between two renewals of a claim.
 pub(crate) const RENEW_EVERY: Duration = Duration::from_secs(40);
+
+const _: () = assert!(
+    RENEW_EVERY.as_secs() < TERM.as_secs(),
+    "a claim must be renewed before it lapses"
+);
 
 /// Which device has a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Turn {
-    /// This device, with this token.
+pub(crate) enum ClaimStatus {
+    /// This device. The token is needed to renew the claim and to finish the task.
     Ours(Height),
     /// Another device, for now.
     Theirs,
     /// The task is already done and cannot be claimed again.
     Done,
-    /// Not decided.
+    /// No device has a valid claim, or the ledger has not decided this device's claim.
     Undecided,
 }
 
-/// Which device has a task now. This writes nothing, so work that has failed is repeated with it instead of a claim.
-pub(crate) async fn whose_turn(backup: &Backup, task: &TaskName) -> Result<Turn> {
+/// Which device has a task now. Unlike [`claim`], this adds no block, so it is used when failed work is repeated.
+pub(crate) async fn claim_status(backup: &Backup, task: &TaskName) -> Result<ClaimStatus> {
     let state = backup.node().task(task.clone()).await;
     Ok(match state.map_err(|error| backup.submit_error(error))? {
-        TaskState::Held(holding) if holding.holder == backup.device() => Turn::Ours(holding.token),
-        TaskState::Held(holding) if !holding.is_lapsed(now_ms()) => Turn::Theirs,
-        TaskState::Done => Turn::Done,
-        TaskState::Held(_) | TaskState::Free => Turn::Undecided,
+        TaskState::Held(holding) if holding.holder == backup.device() => {
+            ClaimStatus::Ours(holding.token)
+        }
+        TaskState::Held(holding) if !holding.is_lapsed(now_ms()) => ClaimStatus::Theirs,
+        TaskState::Done => ClaimStatus::Done,
+        TaskState::Held(_) | TaskState::Free => ClaimStatus::Undecided,
     })
 }
 
-/// Claims a task, unless another device has it. Devices that wait write nothing.
-pub(crate) async fn claim(backup: &Backup, task: &TaskName) -> Result<Turn> {
+/// Claims a task, unless it is done or another device has it. In those cases nothing is written.
+pub(crate) async fn claim(backup: &Backup, task: &TaskName) -> Result<ClaimStatus> {
     let failed = |error| backup.submit_error(error);
     let me = backup.device();
-    if let turn @ (Turn::Theirs | Turn::Done) = whose_turn(backup, task).await? {
-        return Ok(turn);
+    if let status @ (ClaimStatus::Theirs | ClaimStatus::Done) = claim_status(backup, task).await? {
+        return Ok(status);
     }
     let answer = backup.node().claim(task.clone(), term()?).await;
     Ok(match answer.map_err(failed)? {
-        TaskAnswer::Judged(TaskOutcome::Won { token }) => Turn::Ours(token),
-        // The claim is from an earlier incarnation or a failed round. No other task on this device
-        // uses it.
+        TaskAnswer::Judged(TaskOutcome::Won { token }) => ClaimStatus::Ours(token),
+        // This device has the claim from an earlier incarnation or a failed round. No other work on it uses the claim.
         TaskAnswer::Judged(TaskOutcome::Held { by, token }) if by == me => {
             renew(backup, task, token).await?;
-            Turn::Ours(token)
+            ClaimStatus::Ours(token)
         }
-        TaskAnswer::Judged(TaskOutcome::Held { .. }) => Turn::Theirs,
-        TaskAnswer::Judged(TaskOutcome::Done) => Turn::Done,
-        TaskAnswer::Judged(_) | TaskAnswer::Undecided => Turn::Undecided,
+        TaskAnswer::Judged(TaskOutcome::Held { .. }) => ClaimStatus::Theirs,
+        TaskAnswer::Judged(TaskOutcome::Done) => ClaimStatus::Done,
+        TaskAnswer::Judged(_) | TaskAnswer::Undecided => ClaimStatus::Undecided,
     })
 }
 
@@ -84,8 +90,8 @@ pub(crate) async fn finish(backup: &Backup, task: TaskName, token: Height) -> Re
         .map_err(|error| backup.submit_error(error))
 }
 
-/// Does the work, and renews the claim in the meantime, if there is one.
-pub(crate) async fn while_held<T>(
+/// Runs `work`. If there is a `token`, its claim is renewed every [`RENEW_EVERY`] until the work ends.
+pub(crate) async fn with_renewals<T>(
     backup: &Backup,
     task: &TaskName,
     token: Option<Height>,
@@ -106,7 +112,7 @@ fn term() -> Result<Term> {
     Ok(Term::try_from(TERM).map_err(BackupError::Task)?)
 }
 
-/// Whether this device can claim a task now.
+/// Whether this device can claim a task now: it is a member that may vote, and a majority is in reach.
 pub(crate) fn may_claim(backup: &Backup) -> bool {
     let status = backup.node().status();
     backup.belongs() && status.quorum && status.standing == VotingStatus::Good

@@ -1,6 +1,9 @@
-//! This device's connection to the household's backup, and its status. The backup is opened when it
-//! is first needed, and opening is retried until it succeeds: a disk may be mounted after the
-//! library is opened, and the household may choose another backup at any time.
+//! This device's connection to the household's backup: which backup is set, the open [`BackupStore`], and the status
+//! that people see. The workers call [`BackupConnection::open`] in each round, and report their problems here.
+//!
+//! Trouble with the backup stops nothing else. The library opens without the backup, and each `open` tries again: a USB
+//! disk may be plugged in hours later, and the household may choose another backup at any time. Errors only become
+//! problems in the status, one for each kind of [`Work`].
 
 mod finding;
 mod state;
@@ -9,7 +12,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use kinfolio_backup_branches::{Part, as_store_error, store_error};
+use kinfolio_backup_branches::{BranchRange, as_store_error, store_error};
 use kinfolio_backup_store::{Address, BackupStore, BackupStoreError, Contents, Seal};
 use kinfolio_catalog::{FileHash, Settings};
 use kinfolio_core::backup_name::address_of;
@@ -26,7 +29,7 @@ use tokio::sync::watch;
 use crate::archived::Archived;
 use crate::credentials::connect;
 use crate::error::BackupError;
-use crate::keys::{Keys, fingerprint};
+use crate::keys::{Keys, key_fingerprint};
 use crate::knowledge::Knowledge;
 use crate::local::{FoundFolder, LocalFile, folder_of};
 use crate::marker::KnownHousehold;
@@ -37,24 +40,27 @@ pub(crate) use finding::is_absent;
 pub use state::{Disk, LateChanges, Status};
 
 /// The environment variable with the backup's address. It overrides the household's setting.
-const URL: &str = "KINFOLIO_BUCKET_URL";
+const URL_VARIABLE: &str = "KINFOLIO_BUCKET_URL";
 
 /// The environment variable that, set to 1, turns on encryption for a new backup.
-const ENCRYPTED: &str = "KINFOLIO_BUCKET_ENCRYPTED";
+const ENCRYPTED_VARIABLE: &str = "KINFOLIO_BUCKET_ENCRYPTED";
 
-/// The configured backup, if there is one.
+/// The backup that is set for this device, if there is one. It exists before the core starts, because the core asks it
+/// about the backup through [`KnownBackup`].
 pub struct BackupConnection {
     /// The address from this device's environment. It may contain secrets that must not be shown.
-    environment: Option<String>,
+    url_override: Option<String>,
     /// The library's folder.
     root: PathBuf,
-    agreed: watch::Receiver<Settings>,
+    /// The household's settings.
+    settings: watch::Receiver<Settings>,
+    /// Use [`Self::lock_state`], which notices changed settings.
     state: Mutex<State>,
 
     local: LocalFile,
-    /// Changes when some work succeeds again after a failure.
+    /// Wakes the workers that pause after an error.
     recovered: watch::Sender<u64>,
-    /// Changes when another disk is in place, or when something on the current one must be checked.
+    /// Counts the times that the backup was opened, or that something in it had to be checked.
     disk_changes: watch::Sender<u64>,
     /// What is needed to recognise the household's disks.
     household: KnownHousehold,
@@ -65,23 +71,25 @@ pub struct BackupConnection {
     pub(crate) archived: Archived,
 }
 
+/// Everything that belongs to one choice of a backup. It is reset when the address or the encryption is changed.
 #[derive(Default)]
 struct State {
     /// The address that the other fields belong to.
     url: Option<String>,
-    /// Whether the household wants it encrypted.
+    /// Whether the household's settings ask for encryption.
     encrypted: bool,
     opened: Option<Arc<BackupStore>>,
-    /// Whether some work has failed because the backup may have a newer key.
+    /// Whether some work has failed with a key error, so that the backup is searched for a newer key.
     lacks_key: bool,
-    /// The fingerprint of the keys with which it was last handed out.
-    keys: String,
-    /// The folder at the address, if it was missing and another one was opened instead.
-    awaited: Option<PathBuf>,
-    /// The household's name for the backup that was opened last.
+    /// The fingerprint of the keys that the open store had when it was last returned.
+    keys_fingerprint: String,
+    /// The folder at the address, if it was missing and another folder was opened instead. The backup is opened again
+    /// as soon as this folder exists.
+    awaited_folder: Option<PathBuf>,
+    /// The name in the ledger of the backup that was opened last.
     name: Option<String>,
-    /// The address in that name, also from before this process began.
-    known_at: Option<String>,
+    /// The address in that name. Before the first opening, it comes from `backup.json`.
+    ledger_address: Option<String>,
     status: Status,
     /// The current problem of each kind of work.
     troubles: BTreeMap<Work, Trouble>,
@@ -94,11 +102,12 @@ impl BackupConnection {
     /// It cannot be read which backup this device was restored from.
     pub fn new(layout: &Layout, parts: &CoreParts) -> Result<Self> {
         let root = layout.root();
-        let url = kinfolio_environment::variable(URL).map(|url| url.to_string_lossy().into_owned());
+        let url = kinfolio_environment::variable(URL_VARIABLE)
+            .map(|url| url.to_string_lossy().into_owned());
         Ok(Self {
-            environment: url.filter(|url| !url.trim().is_empty()),
+            url_override: url.filter(|url| !url.trim().is_empty()),
             root: root.to_path_buf(),
-            agreed: parts.agreed.subscribe(),
+            settings: parts.agreed.subscribe(),
             state: Mutex::default(),
             local: LocalFile::read(root),
             recovered: watch::Sender::new(0),
@@ -115,29 +124,31 @@ impl BackupConnection {
         })
     }
 
-    /// Whether it is a folder that has not been assigned to a backup yet.
+    /// Whether the open backup is a folder that has no marker yet.
     pub(crate) fn is_unmarked(&self) -> bool {
-        let opened = self.lock().opened.clone();
+        let opened = self.lock_state().opened.clone();
         opened.is_some_and(|store| !store.is_marked())
     }
 
-    /// As [`KnownBackup::connected_name`], but it does not wait for a busy disk. This is only for showing it.
-    pub(crate) fn shown_as_connected(&self) -> Option<String> {
-        let opened = self.lock().opened.clone();
+    /// As [`KnownBackup::connected_name`], but a disk that is busy with an original counts as connected without a
+    /// check, which could take seconds. Use this only for the status.
+    pub(crate) fn connected_name_for_display(&self) -> Option<String> {
+        let opened = self.lock_state().opened.clone();
         let busy = opened.filter(|store| store.is_marked() && store.is_busy());
         busy.map(|store| store.to_string())
             .or_else(|| self.connected_name())
     }
 
-    /// Opens the backup. `None` if none is set. The first time, this checks whether the backup is
-    /// encrypted. A folder is checked again whenever its disk may have changed.
+    /// The open backup, which is opened first if necessary. `None` if no backup is set.
+    ///
+    /// For a folder, each call checks that the same disk is still there.
     pub(crate) async fn open(&self) -> Option<Result<Arc<BackupStore>>> {
-        let awaited = self.lock().awaited.clone();
-        if awaited.is_some_and(|folder| block_in_place(|| folder.is_dir())) {
+        let awaited_folder = self.lock_state().awaited_folder.clone();
+        if awaited_folder.is_some_and(|folder| block_in_place(|| folder.is_dir())) {
             self.reconnect();
         }
         let (url, opened) = {
-            let state = self.lock();
+            let state = self.lock_state();
             (state.url.clone()?, state.opened.clone())
         };
         if let Some(store) = opened {
@@ -145,28 +156,32 @@ impl BackupConnection {
                 return Some(self.update_keys(&store).await.map(|()| store));
             }
             // A disk that was pulled out may have lost its last writes, so it is opened and checked again.
-            self.lock().opened.take_if(|now| Arc::ptr_eq(now, &store));
+            self.lock_state()
+                .opened
+                .take_if(|current| Arc::ptr_eq(current, &store));
         }
         let opened = self.reopen(&url).await;
-        Some(opened.map_err(|error| self.note_refusal(error)))
+        Some(opened.map_err(|error| self.record_refusal(error)))
     }
 
-    /// Makes sure that an open backup has the newest key that this device can know of.
+    /// Gives an open store the newest key that this device can know of. After a replacement of the recovery key, this
+    /// also leaves the notice from which other devices learn the new key.
     pub(crate) async fn update_keys(&self, store: &BackupStore) -> Result<()> {
         self.seal(store.is_encrypted())?;
-        let keys = fingerprint(store);
-        if self.lock().keys != keys {
+        let keys = key_fingerprint(store);
+        if self.lock_state().keys_fingerprint != keys {
             store.leave_key_notices().await.map_err(store_error)?;
-            self.lock().keys = keys;
+            self.lock_state().keys_fingerprint = keys;
         }
-        let lacks_key = std::mem::take(&mut self.lock().lacks_key);
+        let lacks_key = std::mem::take(&mut self.lock_state().lacks_key);
         if lacks_key && self.keys.learn_from(store).await? {
             self.reconnect();
         }
         Ok(())
     }
 
-    /// A backup that is not encrypted goes on if this device has lost its recovery key.
+    /// The household's keys. `None` if they cannot be read but the backup is not encrypted, so that such a backup keeps
+    /// working on a device that has lost its recovery key.
     fn seal(&self, is_encrypted: bool) -> Result<Option<Arc<Seal>>> {
         match self.keys.seal() {
             Err(_) if !is_encrypted => Ok(None),
@@ -174,65 +189,70 @@ impl BackupConnection {
         }
     }
 
+    /// Finds and opens the backup at `url`, and makes it the open backup. Several workers may do this at once.
     async fn reopen(&self, url: &str) -> Result<Arc<BackupStore>> {
-        let awaited = folder_of(url)
+        let awaited_folder = folder_of(url)
             .filter(|folder| folder.is_absolute() && !block_in_place(|| folder.is_dir()));
-        let (store, wrong) = self.find(url).await?;
+        let (store, mismatch) = self.find(url).await?;
         let store = Arc::new(store);
-        // The disk is asked before the state is locked, because requests need that too.
+        // The disk is asked before the state is locked, because a slow disk would block every request for the status.
         let found = block_in_place(|| FoundFolder::new(url, &store, &self.root));
-        let before = self.lock().opened.clone();
-        let outdated = before.filter(|one| !one.is_in_place());
-        let mut state = self.lock();
+        let before = self.lock_state().opened.clone();
+        let outdated = before.filter(|previous| !previous.is_in_place());
+        let mut state = self.lock_state();
         // The household may have chosen another backup in the meantime.
         if state.url.as_deref() != Some(url) {
             return Ok(store);
         }
+        // Another worker has opened the backup in the meantime, so all share that opening.
         if let Some(faster) = &state.opened
-            && outdated.is_none_or(|one| !Arc::ptr_eq(&one, faster))
+            && outdated.is_none_or(|previous| !Arc::ptr_eq(&previous, faster))
         {
             return Ok(Arc::clone(faster));
         }
         let name = Some(store.to_string());
+        // The counts were about another disk.
         if state.name != name {
             let status = &mut state.status;
             (status.blocks, status.waiting, status.lost) = (None, None, 0);
-            status.backed_up = None;
+            status.flushed_at = None;
             state.name = name;
         }
-        state.known_at = Some(address_of(&store.to_string()).to_owned());
+        state.ledger_address = Some(address_of(&store.to_string()).to_owned());
         state.status.backup = Some(address_of(&store.local_name()).to_owned());
         self.remember_folder(found, &store);
         (state.status.refused, state.status.is_other_disk) = (None, false);
         state.status.is_disconnected = false;
         state.status.encrypted = store.is_encrypted();
-        // The backup is used as it is. The environment variable applies only to new backups.
-        if let Some(wrong) = wrong.filter(|_| self.environment.is_none()) {
+        // The backup is encrypted although the settings say otherwise. It is used as it is, and people are told, unless
+        // the environment has chosen it.
+        if let Some(mismatch) = mismatch.filter(|_| self.url_override.is_none()) {
             state
                 .troubles
-                .insert(Work::Setting, Trouble::from(&store_error(wrong)));
+                .insert(Work::Setting, Trouble::from(&store_error(mismatch)));
         }
         state.opened = Some(Arc::clone(&store));
-        state.keys = fingerprint(&store);
-        state.awaited = awaited;
+        state.keys_fingerprint = key_fingerprint(&store);
+        state.awaited_folder = awaited_folder;
         drop(state);
         finding::remove_placeholder(&store);
         self.notify_disk_change();
         Ok(store)
     }
 
-    /// The backup at its address, without a check whether it is the household's.
+    /// Opens the backup at its address without a check of its marker, so that a new backup can be started there.
     pub(crate) async fn open_unchecked(&self) -> Result<BackupStore> {
         let url = self.address().ok_or(BackupError::NoBackup)?;
-        Ok(self.unlocked(&url).await?.0)
+        Ok(self.open_with_keys(&url).await?.0)
     }
 
-    /// The backup with its key, if it needs one, and what is wrong with its encryption.
-    async fn unlocked(&self, url: &str) -> Result<(BackupStore, Option<BackupStoreError>)> {
+    /// Connects to `url` and gives the store its keys. Also returns the mismatch if the backup is encrypted although it
+    /// should not be.
+    async fn open_with_keys(&self, url: &str) -> Result<(BackupStore, Option<BackupStoreError>)> {
         let store = connect(&self.root, url)?;
         let should_encrypt = self.should_encrypt();
         let contents = store.contents().await.map_err(store_error)?;
-        let wrong = store.unfit(contents, should_encrypt);
+        let mismatch = store.unfit(contents, should_encrypt);
         let is_encrypted = match (contents, should_encrypt) {
             // Nothing is stored unencrypted if it should be encrypted.
             (Contents::Plain, true) => {
@@ -248,33 +268,39 @@ impl BackupConnection {
             None => store,
         };
         self.keys.learn_from(&store).await?;
-        Ok((store, wrong))
+        Ok((store, mismatch))
     }
 
     /// Opens the backup again when it is next needed, and ends the pauses after errors.
     pub(crate) fn reconnect(&self) {
-        let mut state = self.lock();
-        (state.opened, state.awaited) = (None, None);
+        let mut state = self.lock_state();
+        (state.opened, state.awaited_folder) = (None, None);
         drop(state);
         self.end_pauses();
     }
 
-    /// Lets all workers begin their next round.
+    /// Wakes the workers that pause, so that they begin their next round.
     pub(crate) fn end_pauses(&self) {
         self.recovered.send_modify(|times| *times += 1);
     }
 
-    /// Takes the next disk for another one, even if it has the name of the last.
-    pub(crate) fn forget_disk(&self) {
-        self.lock().name = None;
+    /// Makes the next opening reset the counts in the [`Status`], even if the disk has the same name as the last.
+    ///
+    /// `--replace-disk` needs this: a disk that replaces the first disk inherits its name, but is empty. Without the
+    /// reset, the status would show the blocks of the old disk for the new disk.
+    pub(crate) fn forget_disk_name(&self) {
+        self.lock_state().name = None;
     }
 
+    /// What only this device knows about the backup.
     pub(crate) fn local(&self) -> &LocalFile {
         &self.local
     }
 
+    /// The status as the workers have left it, with the most important problem. `None` if no backup is set. `status.rs`
+    /// adds the counts.
     pub(crate) fn status(&self) -> Option<Status> {
-        let state = self.lock();
+        let state = self.lock_state();
         state.url.is_some().then(|| Status {
             trouble: state.troubles.values().next().cloned(),
             ..state.status.clone()
@@ -282,16 +308,16 @@ impl BackupConnection {
     }
 
     /// Updates the status.
-    pub(crate) fn note(&self, change: impl FnOnce(&mut Status)) {
-        change(&mut self.lock().status);
+    pub(crate) fn update_status(&self, change: impl FnOnce(&mut Status)) {
+        change(&mut self.lock_state().status);
     }
 
-    /// Notes how a round of this work has ended.
-    pub(crate) fn report(&self, work: Work, error: Option<&LibraryError>) {
+    /// Shows the error with which a round of `work` has ended, or clears the problem of `work` if there was none.
+    pub(crate) fn report_round(&self, work: Work, error: Option<&LibraryError>) {
         if let Some(BackupStoreError::KeyReplaced { .. } | BackupStoreError::WrongKey { .. }) =
             error.and_then(as_store_error)
         {
-            self.lock().lacks_key = true;
+            self.lock_state().lacks_key = true;
         }
         match error {
             Some(error) => self.report_problem(work, error),
@@ -299,64 +325,69 @@ impl BackupConnection {
         }
     }
 
-    /// Notes a problem, and logs it once.
+    /// Sets the problem of `work`. It is logged unless some work has a problem with the same text already.
     pub(crate) fn report_problem(&self, work: Work, trouble: impl Into<Trouble>) {
         let trouble = trouble.into();
-        let mut now = self.lock();
-        let is_told = now.troubles.values().any(|told| told.text == trouble.text);
-        now.troubles.insert(work, trouble.clone());
-        if !is_told {
+        let mut state = self.lock_state();
+        let is_logged = state
+            .troubles
+            .values()
+            .any(|known| known.text == trouble.text);
+        state.troubles.insert(work, trouble.clone());
+        if !is_logged {
             tracing::warn!("{trouble}");
         }
     }
 
     /// Whether this kind of work has a problem.
     pub(crate) fn has_trouble(&self, work: Work) -> bool {
-        self.lock().troubles.contains_key(&work)
+        self.lock_state().troubles.contains_key(&work)
     }
 
-    /// Notes that this kind of work has no problem any more.
+    /// Clears the problem of `work`, if it has one.
     pub(crate) fn clear_problem(&self, work: Work) {
-        let mut now = self.lock();
-        if now.troubles.remove(&work).is_none() {
+        let mut state = self.lock_state();
+        if state.troubles.remove(&work).is_none() {
             return;
         }
-        if now.troubles.is_empty() {
-            tracing::info!(bucket = now.status.backup, "the bucket works again");
+        if state.troubles.is_empty() {
+            tracing::info!(bucket = state.status.backup, "the bucket works again");
         }
-        drop(now);
+        drop(state);
         // Other work may succeed again, too.
         self.end_pauses();
     }
 
-    /// Notes that the open backup holds this segment. If the segment is missing later, it is
-    /// another or an older backup.
-    pub(crate) fn expect_segment(&self, part: &Part, number: u64) {
-        if let Some(store) = &self.lock().opened {
-            store.expect_segment(part.folder().as_deref(), number);
+    /// Tells the open store that it holds this segment. If the segment is missing later, the store knows that the
+    /// folder holds another or an older backup.
+    pub(crate) fn expect_segment(&self, range: &BranchRange, number: u64) {
+        if let Some(store) = &self.lock_state().opened {
+            store.expect_segment(range.folder().as_deref(), number);
         }
     }
 
-    /// Wakes the tasks that wait for that.
+    /// Wakes the workers that wait for `Trigger::BackupDisk`. `Checking` then compares all originals with the records.
     pub(crate) fn notify_disk_change(&self) {
         self.disk_changes.send_modify(|times| *times += 1);
     }
 
     /// Whether a new backup should be encrypted.
     fn should_encrypt(&self) -> bool {
-        kinfolio_environment::variable(ENCRYPTED).is_some_and(|value| value == "1")
-            || self.agreed.borrow().backup_encrypted
+        kinfolio_environment::variable(ENCRYPTED_VARIABLE).is_some_and(|value| value == "1")
+            || self.settings.borrow().backup_encrypted
     }
 
-    /// The state of the backup that is set now.
-    fn lock(&self) -> MutexGuard<'_, State> {
+    /// Locks the state. If the backup's address or encryption has changed since the last call, the state is reset
+    /// first.
+    fn lock_state(&self) -> MutexGuard<'_, State> {
         let mut state = self.state.lock();
-        let url = match &self.environment {
+        let url = match &self.url_override {
             Some(url) => Some(url.clone()),
-            None => self.agreed.borrow().backup.clone(),
+            None => self.settings.borrow().backup.clone(),
         };
+        // A library that was restored read-only has no backup, so that it never writes there.
         let url = url.filter(|_| !self.origin.is_read_only());
-        let encrypted = self.agreed.borrow().backup_encrypted;
+        let encrypted = self.settings.borrow().backup_encrypted;
         if (state.url.as_ref(), state.encrypted) != (url.as_ref(), encrypted) {
             let address = url.as_deref().map(str::parse::<Address>).transpose();
             let address = address.map_err(store_error);
@@ -371,10 +402,10 @@ impl BackupConnection {
                 encrypted,
                 opened: None,
                 lacks_key: false,
-                keys: String::new(),
-                awaited: None,
+                keys_fingerprint: String::new(),
+                awaited_folder: None,
                 name: None,
-                known_at: found
+                ledger_address: found
                     .as_ref()
                     .map(|found| found.address_in_ledger().to_owned()),
                 status: Status {
@@ -385,7 +416,7 @@ impl BackupConnection {
                     ..Status::default()
                 },
                 troubles: trouble
-                    .map(|told| (Work::Originals, told))
+                    .map(|trouble| (Work::Originals, trouble))
                     .into_iter()
                     .collect(),
             };
@@ -396,20 +427,20 @@ impl BackupConnection {
 
 impl KnownBackup for BackupConnection {
     fn name(&self) -> Option<String> {
-        let name = self.lock().name.clone();
+        let name = self.lock_state().name.clone();
         name.or_else(|| self.address_in_ledger())
     }
 
     fn address_in_ledger(&self) -> Option<String> {
-        let state = self.lock();
+        let state = self.lock_state();
         state
-            .known_at
+            .ledger_address
             .clone()
             .or_else(|| state.status.backup.clone())
     }
 
     fn address(&self) -> Option<String> {
-        self.lock().status.backup.clone()
+        self.lock_state().status.backup.clone()
     }
 
     fn folder(&self) -> Option<std::path::PathBuf> {
@@ -427,7 +458,7 @@ impl KnownBackup for BackupConnection {
     }
 
     fn connected_name(&self) -> Option<String> {
-        let opened = self.lock().opened.clone();
+        let opened = self.lock_state().opened.clone();
         let opened = opened.filter(|store| store.is_marked() && store.is_in_place());
         opened.map(|store| store.to_string())
     }
@@ -447,7 +478,7 @@ impl KnownBackup for BackupConnection {
     fn seen(&self) -> BTreeMap<String, i64> {
         let mut seen = self.local.get().seen;
         // A folder is closed within seconds when its disk goes.
-        let opened = self.lock().opened.clone();
+        let opened = self.lock_state().opened.clone();
         let connected = opened.filter(|store| store.is_folder() && store.is_marked());
         seen.extend(connected.map(|store| (store.to_string(), now_ms())));
         seen

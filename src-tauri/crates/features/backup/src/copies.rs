@@ -1,4 +1,6 @@
-//! The copies of originals in the backup, for a device that needs one or relies on one.
+//! Implements the service [`BackupCopies`], through which other features use the backup without depending on this
+//! crate. For example, `replication` downloads a missing original with it, and asks it before a local original is
+//! dropped. The trait documents each method.
 
 use std::collections::BTreeSet;
 
@@ -20,11 +22,13 @@ impl BackupCopies for Backup {
         let Some(store) = self.connection().open().await else {
             return Ok(None);
         };
-        let object = original_check::object(self, id).await?;
+        let object = original_check::current_id(self, id).await?;
         let store = store?;
         match open_at(&store, object, size, offset).await {
             Ok(bytes) => {
                 let here = self.clone();
+                // Damage may show only while the bytes are read. The copy is then marked as suspect, and is checked
+                // again.
                 let bytes = bytes.inspect_err(move |error| {
                     if let BackupStoreError::Damaged { .. } = error {
                         here.copies().suspects.backup(id);
@@ -60,7 +64,7 @@ impl BackupCopies for Backup {
         else {
             return Ok(None);
         };
-        let object = original_check::object(self, id).await?;
+        let object = original_check::current_id(self, id).await?;
         let store = store?;
         match open_at(store, object, size, offset).await {
             Ok(bytes) => Ok(Some(bytes.map_err(std::io::Error::other).boxed())),
@@ -73,21 +77,22 @@ impl BackupCopies for Backup {
 
     fn found_missing(&self, lost: &BTreeSet<FileHash>) {
         let connection = self.connection();
-        connection.note(|status| status.lost = lost.len() as u64);
+        connection.update_status(|status| status.lost = lost.len() as u64);
         match (lost.first(), connection.address()) {
-            (Some(first), Some(store)) => {
-                let told = messages::ORIGINALS_LOST
+            (Some(first), Some(address)) => {
+                let message = messages::ORIGINALS_LOST
                     .with("count", lost.len())
-                    .with("bucket", store)
+                    .with("bucket", address)
                     .with("first", first);
-                connection.report_problem(Work::Lost, told);
+                connection.report_problem(Work::OriginalsLost, message);
             }
-            _ => connection.clear_problem(Work::Lost),
+            _ => connection.clear_problem(Work::OriginalsLost),
         }
     }
 
     fn request_check(&self) {
         match self.connection().connected_name() {
+            // A folder is also sampled. For a cloud, only the listing is compared.
             Some(name) if name.starts_with("file:") => check_request::request_check(self, &name),
             Some(_) => self.connection().notify_disk_change(),
             None => {}
@@ -104,7 +109,8 @@ impl BackupCopies for Backup {
     }
 
     fn note_arrived(&self, count: u64) {
-        self.connection().note(|status| status.arrived += count);
+        self.connection()
+            .update_status(|status| status.arrived += count);
     }
 
     async fn fetch_previews(&self, id: FileHash) -> Result<bool> {
@@ -112,7 +118,7 @@ impl BackupCopies for Backup {
     }
 
     async fn look(&self) -> Presence {
-        crate::watching::look(self).await
+        crate::watching::probe(self).await
     }
 
     async fn holds_now(&self, id: FileHash, size: u64, verified_ms: i64) -> Result<Option<String>> {

@@ -1,5 +1,7 @@
-//! This device's credentials for clouds: those that somebody has entered for an address, or else the environment's.
-//! Entered ones are in a private file of the library, which goes to no other device and into no backup.
+//! This device's credentials for clouds, and [`connect`], which creates a [`BackupStore`] with them.
+//!
+//! Credentials that a person has entered for an address come first, and otherwise the environment's variables are used.
+//! Entered credentials are in a private file of the library, which goes to no other device and into no backup.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -13,13 +15,13 @@ use parking_lot::Mutex;
 
 pub use kinfolio_backup_store::Credentials;
 
-/// The bucket at this address, with the credentials of the library in `root`. Sends no request.
+/// The store at `url`, with the credentials of the library in `root`. Sends no request.
 pub(crate) fn connect(root: &Path, url: &str) -> Result<BackupStore> {
     let address = url.parse().map_err(store_error)?;
     connect_with(&address, saved(root, &address)?.as_ref())
 }
 
-/// The same with these credentials, or else the environment's.
+/// The store at `address`, with `credentials` or else those of the environment. Sends no request.
 pub(crate) fn connect_with(
     address: &Address,
     credentials: Option<&Credentials>,
@@ -59,8 +61,9 @@ pub(crate) fn saved(root: &Path, address: &Address) -> Result<Option<Credentials
 
 /// Saves credentials. Those for other addresses stay, because an earlier backup may still hold originals.
 pub(crate) fn save(root: &Path, address: &Address, credentials: Credentials) -> Result<()> {
+    // Without the lock, one of two simultaneous calls would lose its entry.
     static WRITING: Mutex<()> = Mutex::new(());
-    let _turn = WRITING.lock();
+    let _guard = WRITING.lock();
     let mut all = read(root)?;
     all.insert(address.to_string(), credentials);
     file(root).write(&all)

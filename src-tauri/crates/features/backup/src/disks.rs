@@ -1,11 +1,14 @@
-//! Identifies the backup at the backup's address when that is a folder. Several disks may alternate
-//! there. It may also be an empty mount point or another household's backup.
+//! Gives each backup disk its identity: writes the marker of a new disk, and carries out `--add-disk` and
+//! `--replace-disk`. `marker.rs` recognises the disks afterwards.
 //!
-//! Each backup has a marker file with an id. In the ledger, the first backup at the chosen address has just
-//! that address as its name, as versions before 0.3 expect. Each further one has the address, `#` and
-//! its id. So the household knows what each disk holds. The user adds a disk explicitly. A disk
-//! that already holds this household's ledger is added automatically. A disk that replaces the first one gets its
-//! name, because only that name lets a device drop an original.
+//! Several disks may take turns at one address, for example while one of them is kept at a relative's house. The ledger
+//! must know what each disk holds. Otherwise a photo that is only on the absent disk would never be stored on the
+//! connected disk. So each disk has a marker file with an id, and a name of its own in the ledger:
+//!
+//! - The first disk has just the address as its name, as versions before 0.3 expect.
+//! - Each further disk has the address, `#` and its id. A person adds it explicitly, unless it already holds this
+//!   household's ledger.
+//! - A disk that replaces the first disk gets that disk's name, because only this name lets a device drop an original.
 //!
 //! Disks with one name share one record, which is corrected whenever one of them is connected. That happens with a copy
 //! that a file manager has made, with a replaced first disk that stays in use, and with two disks that two PCs set up
@@ -31,56 +34,60 @@ use kinfolio_core::services::KnownBackup;
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_node::TaskName;
 
-use crate::checking::take_back;
-use crate::claim::{Turn, claim, finish, may_claim};
+use crate::checking::record_lost;
+use crate::claim::{ClaimStatus, claim, finish, may_claim};
 use crate::connection::{Disk, is_absent};
 use crate::error::BackupError;
 use crate::local::folder_of;
-use crate::marker::{DiskError, Mark, Refused, intact_mark};
-use crate::setup::{FIRST, create_folder, disk_id};
+use crate::marker::{DiskError, Marker, Refused, intact_marker};
+use crate::setup::{FIRST_DISK, create_folder, disk_id};
 use crate::{Backup, check_request, segment_position};
 
-/// Whether a backup has a marker.
-pub(crate) enum Marked {
-    /// It already had one.
-    Before,
-    /// It has one now, and must be opened again.
-    Now,
-    /// It cannot be decided at the moment which disk it is.
-    NotYet,
+/// The result of [`ensure_marker`].
+pub(crate) enum MarkerState {
+    /// The backup had a marker already, or is a cloud and needs none.
+    Present,
+    /// The backup has just got its marker, and must be opened again under its name.
+    JustWritten,
+    /// This device cannot decide now which disk it is.
+    Undecided,
 }
 
-/// Writes the folder's marker before anything is recorded as stored there.
-pub(crate) async fn marked(backup: &Backup, store: &BackupStore) -> Result<Marked> {
+/// Writes the folder's marker if it has none. This must happen before any original is recorded as stored there.
+pub(crate) async fn ensure_marker(backup: &Backup, store: &BackupStore) -> Result<MarkerState> {
     if store.is_marked() {
-        return Ok(Marked::Before);
+        return Ok(MarkerState::Present);
     }
     if !backup.may_record() {
-        return Ok(Marked::NotYet);
+        return Ok(MarkerState::Undecided);
     }
     let address = store.to_string();
-    // Two PCs may have different disks at the same address.
+    // Two PCs may have different disks at the same address. A claim decides which disk is the first.
     let task = format!("mark the first backup disk at {address}");
     let task = TaskName::new(task.as_bytes()).map_err(BackupError::Task)?;
-    let (token, first) = if may_claim(backup) {
+    let (token, is_first) = if may_claim(backup) {
         match claim(backup, &task).await? {
-            Turn::Ours(token) => (Some(token), true),
-            // This may be the first disk, with its marker deleted.
-            Turn::Done => (None, segment_position::fits(backup, store).await?),
-            Turn::Theirs | Turn::Undecided => return Ok(Marked::NotYet),
+            ClaimStatus::Ours(token) => (Some(token), true),
+            // A first disk was marked earlier. This may be that disk, with its marker deleted.
+            ClaimStatus::Done => (
+                None,
+                segment_position::matches_saved_progress(backup, store).await?,
+            ),
+            ClaimStatus::Theirs | ClaimStatus::Undecided => return Ok(MarkerState::Undecided),
         }
     } else {
-        // If another PC does the same with another disk, each check of a disk corrects the records.
+        // Without a majority the disk is taken as the first. If another PC does the same with another disk, each check
+        // of a disk corrects the records.
         (None, true)
     };
     let household = backup.node().status().household_id;
     let known = known_disks(backup, &address).await?;
-    let mark = match &known[..] {
+    let marker = match &known[..] {
         // The household has only this disk, and it has lost its marker.
-        [disk] if disk != FIRST => Mark::again(household, disk),
-        _ => Mark::new(household, first),
+        [disk] if disk != FIRST_DISK => Marker::with_id(household, disk),
+        _ => Marker::new(household, is_first),
     };
-    let name = put_mark(backup, store, mark).await?;
+    let name = write_marker(backup, store, marker).await?;
     if let Some(token) = token {
         finish(backup, task, token).await?;
     }
@@ -88,21 +95,25 @@ pub(crate) async fn marked(backup: &Backup, store: &BackupStore) -> Result<Marke
         // Earlier records of what is stored there did not distinguish disks.
         check_request::request_check(backup, &name);
     }
-    Ok(Marked::Now)
+    Ok(MarkerState::JustWritten)
 }
 
-/// Writes a backup's marker and returns the backup's new name. `None` if another device was faster.
-async fn put_mark(backup: &Backup, store: &BackupStore, mut mark: Mark) -> Result<Option<String>> {
+/// Writes a marker, replacing a damaged one, and returns the backup's new name. `None` if another device was faster.
+async fn write_marker(
+    backup: &Backup,
+    store: &BackupStore,
+    mut marker: Marker,
+) -> Result<Option<String>> {
     store.reach().await.map_err(store_error)?;
     let household = backup.node().status().household_id;
-    if intact_mark(store, household).await?.is_some() {
+    if intact_marker(store, household).await?.is_some() {
         return Ok(None);
     }
-    mark.address = backup.connection().chosen_address();
+    marker.address = backup.connection().chosen_address();
     let is_damaged = !matches!(store.mark().await, Ok(None));
-    let is_written = mark.write(store, is_damaged).await?;
-    let address = mark.address.clone().unwrap_or_else(|| store.to_string());
-    Ok(is_written.then(|| mark.name(&address)))
+    let is_written = marker.write(store, is_damaged).await?;
+    let address = marker.address.clone().unwrap_or_else(|| store.to_string());
+    Ok(is_written.then(|| marker.name(&address)))
 }
 
 /// Starts a new backup on the connected disk, unless it already is one of this household's backups.
@@ -110,20 +121,22 @@ async fn put_mark(backup: &Backup, store: &BackupStore, mut mark: Mark) -> Resul
 /// # Errors
 /// No backup is set, it is not a folder, or it holds another household's backup.
 pub async fn add_disk(backup: &Backup) -> Result<()> {
-    match connected(backup).await? {
+    match inspect_folder(backup).await? {
         Connected::Known(_) => Ok(()),
-        Connected::Refused(_) => start(backup, &empty_place(backup).await?, false).await,
+        Connected::Refused(_) => {
+            start_backup(backup, &open_for_new_backup(backup).await?, false).await
+        }
     }
 }
 
-/// As [`add_disk`], and the copies on the disk with the id `old` no longer count. Without an id that is the only other
-/// disk. If it is connected again, it is a backup again.
+/// As [`add_disk`], and the copies on the disk with the id `old` stop counting. Without an id, the only other disk is
+/// meant. If the old disk is connected again later, it is used as a backup again.
 ///
 /// # Errors
 /// As [`add_disk`]. Or no disk is connected, or `old` does not say which disk is meant.
 pub async fn replace_disk(backup: &Backup, old: Option<&str>) -> Result<()> {
     let connection = backup.connection();
-    let here = match connected(backup).await? {
+    let connected_name = match inspect_folder(backup).await? {
         Connected::Known(name) => Some(name),
         Connected::Refused(_) if connection.has_disk_at_address() => None,
         Connected::Refused(error) => return Err(error),
@@ -132,7 +145,7 @@ pub async fn replace_disk(backup: &Backup, old: Option<&str>) -> Result<()> {
         .address_in_ledger()
         .ok_or(BackupError::NoBackup)?;
     let mut others = known_disks(backup, &address).await?;
-    others.retain(|disk| here.as_deref().map(disk_id) != Some(disk.as_str()));
+    others.retain(|disk| connected_name.as_deref().map(disk_id) != Some(disk.as_str()));
     let old = match (old, &others[..]) {
         (Some(old), _) if others.iter().any(|disk| disk == old) => Some(old),
         (None, [only]) => Some(only.as_str()),
@@ -143,10 +156,10 @@ pub async fn replace_disk(backup: &Backup, old: Option<&str>) -> Result<()> {
             return Err(DiskError::WhichDisk { known }.into());
         }
     };
-    // Nothing is forgotten for a disk that cannot be used.
-    let new = match here {
+    // The new disk is tested first, so that the old copies are not forgotten for a disk that cannot be used.
+    let new = match connected_name {
         Some(_) => None,
-        None => Some(empty_place(backup).await?),
+        None => Some(open_for_new_backup(backup).await?),
     };
     if let Some(old) = old {
         forget_copies(backup, &address, old).await?;
@@ -154,27 +167,29 @@ pub async fn replace_disk(backup: &Backup, old: Option<&str>) -> Result<()> {
     let Some(new) = new else {
         return Ok(());
     };
+    // The new disk becomes the first disk, unless a first disk remains.
     let is_first = others
         .iter()
-        .all(|disk| disk != FIRST || old == Some(FIRST));
+        .all(|disk| disk != FIRST_DISK || old == Some(FIRST_DISK));
     if is_first {
         // Otherwise the new disk would be reported as an older copy of the old one.
         let progress = backup.layout().backup_ledger();
         files::ignore_missing(files::remove_file(&progress)).doing("remove", &progress)?;
-        connection.forget_disk();
+        connection.forget_disk_name();
     }
-    start(backup, &new, is_first).await
+    start_backup(backup, &new, is_first).await
 }
 
 /// What is in the backup's folder.
 enum Connected {
-    /// The disk with this name, which is in use or will be added automatically.
+    /// A disk with this name, which is in use or will be added automatically.
     Known(String),
-    /// No backup of any household.
+    /// No backup of any household, with the error that says so.
     Refused(LibraryError),
 }
 
-async fn connected(backup: &Backup) -> Result<Connected> {
+/// Finds out what is in the backup's folder. A cloud, and another household's backup, are errors.
+async fn inspect_folder(backup: &Backup) -> Result<Connected> {
     match backup
         .connection()
         .open()
@@ -183,8 +198,8 @@ async fn connected(backup: &Backup) -> Result<Connected> {
     {
         Ok(store) if store.is_folder() => Ok(Connected::Known(store.to_string())),
         Ok(store) => {
-            let store = store.to_string();
-            Err(DiskError::NoFolder { store }.into())
+            let name = store.to_string();
+            Err(DiskError::NoFolder { backup: name }.into())
         }
         Err(error) => match error.of_feature().and_then(DiskError::refused) {
             Some(Refused::Empty | Refused::Foreign) => Ok(Connected::Refused(error)),
@@ -197,8 +212,9 @@ async fn connected(backup: &Backup) -> Result<Connected> {
     }
 }
 
-/// The refused place as a backup. Its folder is created if the disk lacks it.
-async fn empty_place(backup: &Backup) -> Result<BackupStore> {
+/// Opens the refused folder for a new backup, and tests that it can be written. The folder is created if the connected
+/// disk lacks it.
+async fn open_for_new_backup(backup: &Backup) -> Result<BackupStore> {
     let connection = backup.connection();
     let address = connection.address().ok_or(BackupError::NoBackup)?;
     if let Some(folder) = folder_of(&address)
@@ -211,9 +227,10 @@ async fn empty_place(backup: &Backup) -> Result<BackupStore> {
     Ok(store)
 }
 
-async fn start(backup: &Backup, store: &BackupStore, is_first: bool) -> Result<()> {
-    let mark = Mark::new(backup.node().status().household_id, is_first);
-    put_mark(backup, store, mark).await?;
+/// Starts a backup in `store` by writing its marker, and opens it.
+async fn start_backup(backup: &Backup, store: &BackupStore, is_first: bool) -> Result<()> {
+    let marker = Marker::new(backup.node().status().household_id, is_first);
+    write_marker(backup, store, marker).await?;
     backup.connection().open().await.transpose().map(drop)
 }
 
@@ -225,19 +242,19 @@ async fn known_disks(backup: &Backup, address: &str) -> Result<Vec<String>> {
     Ok(names.keys().map(|name| disk_id(name).to_owned()).collect())
 }
 
-/// Records that the disk with this id holds nothing, also under the paths that it has on other PCs.
+/// Records that the disk with the id `disk` holds nothing, also under the paths that it has on other PCs.
 async fn forget_copies(backup: &Backup, address: &str, disk: &str) -> Result<()> {
-    let own = BTreeSet::from_iter(
+    let own_addresses = BTreeSet::from_iter(
         settings(backup)
             .backup
             .into_iter()
             .chain([address.to_owned()]),
     );
     let members = backup.node().status().members;
-    let devices = Vec::from_iter(members.iter().map(|one| one.id));
+    let devices = Vec::from_iter(members.iter().map(|member| member.id));
     let disk = disk.to_owned();
     let core = backup.showing_hidden(true);
-    let look = core.read(move |view| {
+    let read = core.read(move |view| {
         let folders = view.backup_folders()?;
         let mut held = BTreeMap::<_, Vec<FileHash>>::new();
         view.visit_copies(&devices, |original, copies| {
@@ -249,21 +266,22 @@ async fn forget_copies(backup: &Backup, address: &str, disk: &str) -> Result<()>
                 let address = address_of(&name);
                 // Another PC's path may also be that of an earlier backup, whose only copies must stay known.
                 let is_elsewhere = folders.values().any(|folder| folder.address == address)
-                    && (disk != FIRST || !copies.devices.is_empty());
-                if own.contains(address) || is_elsewhere {
+                    && (disk != FIRST_DISK || !copies.devices.is_empty());
+                if own_addresses.contains(address) || is_elsewhere {
                     held.entry(name).or_default().push(original.id);
                 }
             }
         })?;
         Ok(held)
     });
-    for (name, originals) in look.await? {
-        take_back(backup, &name, &originals).await?;
+    for (name, originals) in read.await? {
+        record_lost(backup, &name, &originals).await?;
     }
     Ok(())
 }
 
-/// The disks that alternate at the backup's address, the first one first.
+/// The disks that take turns at the backup's address, for the status, with the first disk first. `here` is the name of
+/// the connected backup.
 pub(crate) fn disks(
     layout: &Layout,
     here: Option<String>,
@@ -282,7 +300,7 @@ pub(crate) fn disks(
         here: here.as_ref() == Some(&name),
         originals: held.originals,
         sole: held.sole,
-        seen_ms: segment_position::noted_ms(layout, &name),
+        seen_ms: segment_position::saved_at_ms(layout, &name),
     };
     known.into_iter().map(disk).collect()
 }
@@ -291,7 +309,7 @@ pub(crate) fn disks(
 mod tests {
     use super::*;
     use crate::credentials::connect;
-    use crate::marker::mark_of;
+    use crate::marker::read_marker;
 
     #[tokio::test(flavor = "multi_thread")]
     async fn a_slower_device_does_not_overwrite_the_marker_of_a_faster_one() {
@@ -303,12 +321,15 @@ mod tests {
         let open = || connect(&nas, &address).unwrap().guarded(&address, false);
         let fast = open();
         let late = open();
-        let mark = |first| Mark::new(backup.node().status().household_id, first);
-        let first = put_mark(&backup, &fast, mark(true)).await.unwrap();
+        let marker = |first| Marker::new(backup.node().status().household_id, first);
+        let first = write_marker(&backup, &fast, marker(true)).await.unwrap();
         assert_eq!(first.as_deref(), Some(&*address));
-        assert_eq!(put_mark(&backup, &late, mark(false)).await.unwrap(), None);
-        let mark = mark_of(&late).await.unwrap().unwrap();
-        assert_eq!(mark.name(&address), address);
+        assert_eq!(
+            write_marker(&backup, &late, marker(false)).await.unwrap(),
+            None
+        );
+        let marker = read_marker(&late).await.unwrap().unwrap();
+        assert_eq!(marker.name(&address), address);
         backup.close().await;
     }
 }

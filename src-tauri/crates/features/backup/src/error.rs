@@ -1,4 +1,5 @@
-//! Why a request to this crate fails, with what the user needs to fix it.
+//! The general errors of the backup feature, with what the user needs to fix them. Failed requests are a
+//! `BackupStoreError` instead, and disks, restores and rehearsals have their own error types.
 
 use kinfolio_backup_store::BackupStoreError;
 use kinfolio_core::error::{Code, FeatureError};
@@ -13,7 +14,7 @@ pub enum BackupError {
     /// No backup is configured.
     #[error("the household has no backup: set one up with `kinfolio household --bucket URL`")]
     NoBackup,
-    /// Another backup votes.
+    /// The backup that this device uses is not the backup that votes in the household.
     #[error(
         "the backup {backup} is set on this device, but another backup votes in this household: set that one (KINFOLIO_BUCKET_URL), or turn the backup's vote off and on again"
     )]
@@ -39,7 +40,7 @@ pub enum BackupError {
         /// Their number.
         count: usize,
     },
-    /// The task cannot be claimed.
+    /// The name or the term of a task exceeds the ledger's limits.
     #[error(transparent)]
     Task(TaskLimit),
 }

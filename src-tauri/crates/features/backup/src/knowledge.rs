@@ -1,4 +1,6 @@
-//! What this device has found out about the ledger in each backup, in `backup-ledgers.json`.
+//! What this device has found out about the ledger in each backup, saved in `backup-ledgers.json`: its own forks, how
+//! far it has adopted other branches, and how far a rehearsal has come. The file spares requests after a restart. The
+//! names of the fields are its format.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -13,20 +15,21 @@ use tokio::sync::watch;
 
 /// The file and its contents.
 pub(crate) struct Knowledge {
-    file: StateFile<Known>,
-    known: Mutex<Known>,
-    /// Changes when there may be other work to adopt.
-    pub(crate) other_work: watch::Sender<()>,
-    /// Changes when a rehearsal is requested.
-    pub(crate) rehearsals: watch::Sender<()>,
+    file: StateFile<Contents>,
+    known: Mutex<Contents>,
+    /// Wakes the worker `Joining`, because there may be new work to adopt.
+    pub(crate) adoption_requests: watch::Sender<()>,
+    /// Wakes the worker `Rehearsing`.
+    pub(crate) rehearsal_requests: watch::Sender<()>,
 }
 
+/// The contents of the file.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
-struct Known {
-    /// By the household's name for the backup or its disk.
-    backups: BTreeMap<String, OfBackup>,
-    /// The devices that a person has removed here with version 0.4, until the ledger has these reports.
+struct Contents {
+    /// What is known about each backup or disk, by its name in the ledger.
+    backups: BTreeMap<String, BackupKnowledge>,
+    /// The devices that a person has removed here with version 0.4. They are kept until the ledger has these reports.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     removed: BTreeSet<DeviceId>,
 }
@@ -34,38 +37,41 @@ struct Known {
 /// What is known about one backup.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct OfBackup {
-    /// Where this device's blocks differ from those that their branch has there.
+pub(crate) struct BackupKnowledge {
+    /// The points at which this device's blocks differ from those that their branch has in the backup.
     pub(crate) forks: Vec<Fork>,
-    /// For what state of the branches `adopted` holds.
+    /// The state of the branches for which `adopted` is valid. Empty if all branches must be read again.
     pub(crate) adopted_for: String,
-    /// For each other branch, the first segment that was not adopted.
+    /// For each other branch, the number of the first segment that was not adopted.
     pub(crate) adopted: BTreeMap<String, u64>,
-    /// What people are told about other branches, and since when, in Unix milliseconds.
+    /// The time of the work on another branch in Unix milliseconds, and the text that tells people about it.
     pub(crate) news: Option<(i64, String)>,
+    /// Whether a restore from the backup would leave out this device's history.
     pub(crate) leaves_out_history: bool,
-    /// Whether all files of the ledger were read once, and have their spares.
+    /// Whether all files of the ledger were read once, and have their spares. False requests a repair.
     pub(crate) is_read: bool,
     /// Whether a whole rehearsal is due.
     pub(crate) is_due: bool,
-    /// Where a rehearsal goes on: the branch, the segment, and the block that it must have.
+    /// Where an interrupted rehearsal continues: the branch, the segment, and the block that the segment must have.
     pub(crate) rehearsed_to: Option<(String, u64, Height)>,
+    /// When a rehearsal last found everything that a restore needs, in Unix milliseconds.
     pub(crate) rehearsed_ms: Option<i64>,
 }
 
 impl Knowledge {
-    /// A file that cannot be read counts as empty: the backup tells the same again.
+    /// Reads the file. An unreadable file counts as empty, because reading the backup gives the same knowledge again.
     pub(crate) fn read(root: &Path) -> Self {
         let file = StateFile::json(root.join("backup-ledgers.json"));
         Self {
             known: Mutex::new(file.read_cache().unwrap_or_default()),
             file,
-            other_work: watch::Sender::new(()),
-            rehearsals: watch::Sender::new(()),
+            adoption_requests: watch::Sender::new(()),
+            rehearsal_requests: watch::Sender::new(()),
         }
     }
 
-    pub(crate) fn of(&self, backup: &str) -> OfBackup {
+    /// What is known about the backup with the name `backup`.
+    pub(crate) fn of(&self, backup: &str) -> BackupKnowledge {
         let known = self.known.lock();
         known.backups.get(backup).cloned().unwrap_or_default()
     }
@@ -76,28 +82,35 @@ impl Knowledge {
         of_backup.is_some_and(|known| known.leaves_out_history)
     }
 
-    pub(crate) fn change(&self, backup: &str, change: impl FnOnce(&mut OfBackup)) -> Result<()> {
+    /// Changes what is known about the backup with the name `backup`, and saves it.
+    pub(crate) fn update(
+        &self,
+        backup: &str,
+        change: impl FnOnce(&mut BackupKnowledge),
+    ) -> Result<()> {
         self.save(|known| change(known.backups.entry(backup.to_owned()).or_default()))
     }
 
-    /// Has the files of the ledger in this backup read and repaired.
+    /// Asks the worker `Rehearsing` to read and repair all files of the ledger in this backup.
     pub(crate) fn request_repair(&self, backup: &str) -> Result<()> {
-        self.change(backup, |known| {
+        self.update(backup, |known| {
             (known.is_read, known.rehearsed_to) = (false, None);
         })?;
-        self.rehearsals.send_replace(());
+        self.rehearsal_requests.send_replace(());
         Ok(())
     }
 
-    pub(crate) fn older_removals(&self) -> BTreeSet<DeviceId> {
+    /// The devices that a person has removed here with version 0.4.
+    pub(crate) fn legacy_removals(&self) -> BTreeSet<DeviceId> {
         self.known.lock().removed.clone()
     }
 
-    pub(crate) fn forget_older_removals(&self) -> Result<()> {
+    pub(crate) fn forget_legacy_removals(&self) -> Result<()> {
         self.save(|known| known.removed.clear())
     }
 
-    fn save(&self, change: impl FnOnce(&mut Known)) -> Result<()> {
+    /// Applies `change`, and writes the file if that has changed anything.
+    fn save(&self, change: impl FnOnce(&mut Contents)) -> Result<()> {
         let mut known = self.known.lock();
         let before = known.clone();
         change(&mut known);

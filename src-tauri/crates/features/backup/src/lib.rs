@@ -1,11 +1,22 @@
-//! The household's backup. Each original is stored there once, by the device that wins the claim to
-//! it, and devices that lack it download it from there. The backup also stores the ledger, so that
-//! a new device can be restored from the backup and the recovery key alone, and checkpoints, which
-//! make that faster. Purged originals are deleted there.
+//! The household's backup: what goes into it and when, and how a library is restored from it. The crate `library`
+//! creates one [`Backup`] for each open library and calls [`start`]. `backup-store` does the reading and writing.
 //!
-//! The household's settings name the backup, unless this device's environment names another one
-//! (`KINFOLIO_BUCKET_URL`). Each device has its own [`credentials`] for the cloud.
-//! Problems with the backup are reported and the work is tried again. Everything else continues.
+//! The backup holds each original once, the ledger, the pending edits, and checkpoints that make a restore faster. With
+//! the recovery key, that is all that a new device needs. The modules have these jobs:
+//!
+//! - Finding the backup and recognising its disks: `connection`, `marker`, `disks`, `keys` and [`credentials`].
+//! - Originals: `storing` uploads them, `moving` copies them from an earlier backup, `purging` deletes them, and
+//!   `copies` downloads them.
+//! - The ledger: `ledger` uploads blocks, `new_blocks` downloads them, `bundles` exchanges pending edits, `joining`
+//!   adopts other branches, and `voting` lets the backup vote.
+//! - Checks: `checking` finds missing originals, and [`rehearsal`] tests everything that a restore needs.
+//! - [`restore`] creates a library from a backup.
+//!
+//! The household's settings name the backup, unless `KINFOLIO_BUCKET_URL` names another backup for this device. A
+//! problem with the backup is shown in the status and the work is tried again. It stops nothing else in the library.
+//!
+//! A backup has an *address*, such as `file:///media/backup`. Its *name* in the ledger is that address, followed by `#`
+//! and an id for each further disk that takes turns there. `BackupStore::to_string` returns the name.
 
 mod archived;
 mod bundles;
@@ -75,7 +86,7 @@ pub use voting::prepare as prepare_to_vote;
 /// How long closing waits for the backup.
 const FINISH_TIME_MAX: Duration = Duration::from_secs(3);
 
-/// The backup of an open library; clones share it.
+/// The handle of the backup feature of an open library. Clones share their state.
 #[derive(Clone, derive_more::Deref)]
 pub struct Backup {
     #[deref]
@@ -84,26 +95,30 @@ pub struct Backup {
     state: Arc<State>,
 }
 
+/// What the workers of this crate share.
 #[derive(Default)]
 struct State {
     /// How much of the ledger the backup is known to hold.
-    kept: Mutex<ledger::Kept>,
+    ledger_progress: Mutex<ledger::LedgerProgress>,
+    /// The bundles of pending edits that the backup is known to hold.
     bundles: Mutex<bundles::Bundles>,
     /// What was read of the other branches.
-    others: Mutex<kinfolio_backup_branches::joining::Others>,
-    /// Held during a rehearsal.
-    rehearsing: Mutex<()>,
-    /// Held while the originals are checked.
-    checking: Mutex<()>,
+    other_branches: Mutex<kinfolio_backup_branches::joining::OtherBranches>,
+    /// Held during a rehearsal, so that only one runs at a time.
+    rehearsal_lock: Mutex<()>,
+    /// Held while the originals are checked, so that only one check runs at a time.
+    check_lock: Mutex<()>,
+    /// The budget for requests to a cloud.
     pace: parking_lot::Mutex<pace::Pace>,
-    /// Held while the setting is written, so that a restore does not overwrite what a person has just chosen.
-    choosing: Mutex<()>,
-    /// Changes when people allow more new versions.
+    /// Held while a restore's delayed edits or a person's choice of a backup are written, so that the restore does not
+    /// overwrite what the person has just chosen.
+    settings_lock: Mutex<()>,
+    /// Wakes the upload worker when a person allows more new versions.
     versions_allowed: tokio::sync::watch::Sender<()>,
 }
 
 impl Backup {
-    /// The backup at `connection`. Nothing is stored until [`start`].
+    /// Creates the handle. Nothing is stored in the background until [`start`].
     pub fn new(core: Core, connection: Arc<BackupConnection>) -> Self {
         Self {
             core,
@@ -117,10 +132,8 @@ impl Backup {
     }
 }
 
-/// Starts to store originals, ledger and checkpoints in the backup, whenever one is set. Also
-/// downloads new blocks of the ledger from there while no quorum is reachable. Runs in the
-/// background until the library closes. A long-running process needs this, a short command does
-/// not.
+/// Starts all workers of the backup. They run until the library closes, also if a backup is only set later. A
+/// long-running process calls this, and a short command does not.
 pub fn start(backup: &Backup, files: Arc<dyn PhotoFiles>) {
     worker::start(backup, storing::Storing::new(files));
     worker::start(backup, bundles::Carrying::default());
@@ -138,7 +151,8 @@ pub fn start(backup: &Backup, files: Arc<dyn PhotoFiles>) {
     worker::start(backup, restore::RepeatingPurges);
 }
 
-/// Stores the last changes while the library closes. The PC may stay off for weeks.
+/// Stores the last changes while the library closes, because the PC may then stay off for weeks. This gives up after
+/// `FINISH_TIME_MAX`.
 pub async fn finish(backup: &Backup) {
     let is_behind = status(backup).is_some_and(|status| status.blocks_behind > Some(0));
     if is_behind && backup.may_record() && backup.connection().connected_name().is_some() {

@@ -1,4 +1,5 @@
-//! Opens the folder of a link in a cloud, with the credentials that this device has for its backups.
+//! Opens the folder in a cloud that holds the files of a link. `library/cloud_links.rs` writes them, so that visitors
+//! can see an album while all PCs are off. The module is in this crate because it uses the credentials of the backup.
 
 use kinfolio_backup_store::Address;
 use kinfolio_core::error::Result;
@@ -15,7 +16,7 @@ pub fn cloud_of_backup(backup: &Backup) -> Option<String> {
     cloud_address(&address).ok()
 }
 
-/// The usual spelling of an address in a cloud.
+/// Brings the address of a cloud into its normal form.
 ///
 /// # Errors
 /// The text is no such address.
@@ -31,7 +32,7 @@ const NO_CLOUD: BackupStoreError = BackupStoreError::BadAddress {
     reason: "links need a cloud, so it must begin with az:// or s3://",
 };
 
-/// The folder of the link with this id, which expires at this time. Sends no request.
+/// The folder of the link with the id `id`, which expires at the Unix time `expires_ms`. Sends no request.
 ///
 /// # Errors
 /// The address is not that of a cloud, or this device has no credentials for it.

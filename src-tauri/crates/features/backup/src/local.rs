@@ -1,5 +1,7 @@
-//! What only this device knows about the backup, in `backup.json`. Above all that is where its folder is: a disk that
-//! is carried over, or a share, has another path or drive letter on each PC.
+//! What only this device knows about the backup, saved in `backup.json`, and the search for its folder on other disks.
+//!
+//! The most important fact is where the folder is. A disk that is carried over, or a network share, has another path or
+//! drive letter on each PC, so the household's settings cannot say that.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Component, Path, PathBuf};
@@ -28,13 +30,15 @@ pub(crate) struct LocalFile {
     local: Mutex<Local>,
 }
 
+/// The contents of `backup.json`. The names of the fields are its format.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Local {
+    /// Where the backup was last found. `None` for a cloud, and after another backup was chosen on this device.
     pub(crate) folder: Option<FoundFolder>,
-    /// The addresses at which this device has left a marker or a placeholder.
+    /// The addresses at which this device has seen a marker or left a placeholder. An empty folder there is refused.
     pub(crate) claimed: BTreeSet<String>,
-    /// The late bundles about which nobody wants to be asked again.
+    /// The keys of the waiting work and held changes about which nobody wants to be asked again.
     pub(crate) dismissed: BTreeSet<String>,
     /// The address and encryption of the backup that this device was restored from, while the settings lack them.
     pub(crate) restored_from: Option<(String, bool)>,
@@ -45,23 +49,24 @@ pub(crate) struct Local {
 /// The folder in which this device has last found the backup.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct FoundFolder {
-    /// The address that was set then.
+    /// The address that the settings had at that time. Empty after a restore.
     pub(crate) setting: String,
-    /// Its address on this device.
+    /// The address of the folder on this device.
     pub(crate) address: String,
-    /// The address in its name in the ledger.
+    /// The address in the backup's name in the ledger.
     known_at: Option<String>,
-    /// The id of its disk, as the system tells it.
+    /// The id that the operating system gives the disk.
     pub(crate) disk: Option<String>,
-    /// Whether it is on the file system of the originals.
+    /// Whether the folder is on the file system of the library's originals.
     pub(crate) is_on_own_disk: bool,
-    /// The library's folder at that time, and where the backup's disk was mounted. Both are only compared.
+    /// The library's folder at that time. It is only compared, to notice that the library was moved.
     library: Option<String>,
+    /// Where the backup's disk was mounted. It is only compared, to tell a disk from an empty mount point.
     mount_point: Option<String>,
 }
 
 impl FoundFolder {
-    /// `None` for a cloud. `root` is the library's folder.
+    /// Describes the folder of `store`. `None` for a cloud. `root` is the library's folder. It blocks.
     pub(crate) fn new(setting: &str, store: &BackupStore, root: &Path) -> Option<Self> {
         let folder = store.folder()?;
         Some(Self {
@@ -69,19 +74,19 @@ impl FoundFolder {
             address: address_of(&store.local_name()).to_owned(),
             known_at: Some(address_of(&store.to_string()).to_owned()),
             disk: disk_id(folder),
-            is_on_own_disk: is_with_originals(folder, root),
+            is_on_own_disk: is_on_originals_disk(folder, root),
             library: real_path(root),
             mount_point: mount_point(folder),
         })
     }
 
-    /// The address in its name in the ledger.
+    /// The address in the backup's name in the ledger.
     pub(crate) fn address_in_ledger(&self) -> &str {
         self.known_at.as_ref().unwrap_or(&self.address)
     }
 
-    /// Looks again whether the folder is on the library's disk, if the library was moved. An empty folder may be a
-    /// mount point, and then says nothing.
+    /// Checks again whether the folder is on the library's disk, if the library was moved. An empty folder is skipped,
+    /// because it may be only a mount point.
     fn follow_library(&mut self, root: &Path) {
         let library = real_path(root);
         let has_files =
@@ -89,7 +94,7 @@ impl FoundFolder {
         if self.library != library
             && let Some(folder) = folder_of(&self.address).filter(has_files)
         {
-            (self.is_on_own_disk, self.library) = (is_with_originals(&folder, root), library);
+            (self.is_on_own_disk, self.library) = (is_on_originals_disk(&folder, root), library);
         }
     }
 }
@@ -99,7 +104,8 @@ pub(crate) fn folder_of(url: &str) -> Option<PathBuf> {
     Some(url.parse::<Address>().ok()?.folder()?.to_owned())
 }
 
-fn is_with_originals(folder: &Path, root: &Path) -> bool {
+/// Whether `folder` is on the file system of the originals. If that is unknown, the less safe answer true is given.
+fn is_on_originals_disk(folder: &Path, root: &Path) -> bool {
     is_same_file_system(folder, &root.join("blobs")).unwrap_or(true)
 }
 
@@ -111,6 +117,7 @@ fn real_path(path: &Path) -> Option<String> {
     Some(path.canonicalize().ok()?.to_string_lossy().into_owned())
 }
 
+/// The real path at which the disk with `folder` is mounted.
 fn mount_point(folder: &Path) -> Option<String> {
     if platform::is_mounted(&folder.canonicalize().ok()?) {
         return real_path(folder);
@@ -119,7 +126,7 @@ fn mount_point(folder: &Path) -> Option<String> {
 }
 
 impl LocalFile {
-    /// A file that cannot be read counts as empty: all of it can be found out or asked again.
+    /// Reads the file. An unreadable file counts as empty, because all of it can be found out or asked again.
     pub(crate) fn read(root: &Path) -> Self {
         let file = StateFile::json(root.join("backup.json"));
         let mut local: Local = file.read_cache().unwrap_or_default();
@@ -141,7 +148,7 @@ impl LocalFile {
         let Some(nearest) = folder.ancestors().find(|above| above.is_dir()) else {
             return false;
         };
-        // If more is missing, that may be the folder at which the disk is mounted.
+        // Only the backup's own folder may be missing. If more is missing, that may be the mount point of the disk.
         let is_near = nearest == folder
             || folder.ends_with(FOLDER_NAME) && folder.parent() == Some(nearest)
             || platform::is_mounted(nearest);
@@ -153,11 +160,12 @@ impl LocalFile {
                 mounted_disks().iter().any(is_above)
             }
         };
-        is_near && is_disk && !is_with_originals(nearest, root)
+        is_near && is_disk && !is_on_originals_disk(nearest, root)
     }
 
-    /// Whether the disk at the backup's drive letter is somebody's card, stick or photo disk. The backup's own disk is
-    /// then just away. An erased one has no files, or the id that it had. It blocks.
+    /// Whether the disk at the backup's drive letter is somebody's card, stick or photo disk. The backup's disk is then
+    /// just away, and nobody is asked about a new disk. An erased backup disk has no files, or still has its id. It
+    /// blocks.
     pub(crate) fn is_disk_in_other_use(&self, address: &str) -> bool {
         let folder = folder_of(address).filter(|folder| !folder.is_dir());
         let nearest = folder
@@ -169,6 +177,7 @@ impl LocalFile {
         let before = self.get().folder.filter(|found| found.address == address);
         match before.and_then(|found| found.disk).zip(disk.id) {
             Some((before, now)) => before != now && !has_no_files(&disk.root),
+            // Without two ids to compare, only a camera's card is recognised.
             None => disk.root.join("DCIM").is_dir(),
         }
     }
@@ -177,7 +186,8 @@ impl LocalFile {
         self.local.lock().clone()
     }
 
-    pub(crate) fn change(&self, change: impl FnOnce(&mut Local)) -> Result<()> {
+    /// Applies `change`, and writes the file if that has changed anything.
+    pub(crate) fn update(&self, change: impl FnOnce(&mut Local)) -> Result<()> {
         let mut local = self.local.lock();
         let before = local.clone();
         change(&mut local);
@@ -188,39 +198,43 @@ impl LocalFile {
     }
 }
 
-/// The existing folders that may be `folder` on a disk which is connected at another place.
+/// The existing folders that could be `folder` on a disk with another drive letter or mount point. The list is empty if
+/// the search takes longer than [`SEARCH_TIME_MAX`].
 pub(crate) async fn same_folder_elsewhere(folder: PathBuf) -> Vec<PathBuf> {
     static SEARCHING: PerProcess<tokio::sync::Mutex<()>> =
         PerProcess::new(|| tokio::sync::Mutex::new(()));
     let search = async {
-        // A search that hangs keeps the lock, so that it stays the only one.
-        let alone = SEARCHING.lock().await;
-        let look = move || {
-            let _alone = alone;
+        // A search that hangs keeps the lock, so that no further threads get stuck on the same share.
+        let guard = SEARCHING.lock().await;
+        let list_folders = move || {
+            let _guard = guard;
             candidates(&folder, &mounted_disks())
                 .filter(|path| path.is_dir())
                 .collect()
         };
-        tokio::task::spawn_blocking(look).await.unwrap_or_default()
+        tokio::task::spawn_blocking(list_folders)
+            .await
+            .unwrap_or_default()
     };
     tokio::time::timeout(SEARCH_TIME_MAX, search)
         .await
         .unwrap_or_default()
 }
 
-/// Each end of the path on each disk, the longest first.
+/// Each suffix of the path on each disk, the longest first. For `E:\Backups\Kinfolio` and the disk `/media/usb`, these
+/// are `/media/usb/Backups/Kinfolio`, `/media/usb/Kinfolio` and `/media/usb`.
 fn candidates(folder: &Path, disks: &[PathBuf]) -> impl Iterator<Item = PathBuf> {
     let names: Vec<_> = folder
         .components()
         .filter(|name| matches!(name, Component::Normal(_)))
         .collect();
     // The disk's own name is left out. On Windows that is the drive, which is not among the names.
-    let ends = (usize::from(cfg!(unix))..=names.len())
+    let suffixes = (usize::from(cfg!(unix))..=names.len())
         .map(move |skipped| PathBuf::from_iter(&names[skipped..]));
-    ends.flat_map(move |end| {
+    suffixes.flat_map(move |suffix| {
         disks
             .iter()
-            .map(move |disk| disk.join(&end).components().collect())
+            .map(move |disk| disk.join(&suffix).components().collect())
     })
 }
 

@@ -1,4 +1,14 @@
-//! Recognises the household's backup in a folder by its marker.
+//! Decides whether a folder holds the household's backup, by its marker file. `connection` asks each time it opens a
+//! folder.
+//!
+//! A path alone proves nothing. When a USB disk is unplugged, `/media/backup` may remain as an empty folder on the PC's
+//! own disk. Photos that were written there would count as backed up, and be lost together with the library. So a
+//! folder is accepted only in these cases:
+//!
+//! - It has this household's marker.
+//! - It has this household's ledger, and has lost its marker.
+//! - Nothing was stored at its address yet. If a device has claimed the address, the folder must also have the
+//!   placeholder from when it was chosen. Such a folder becomes a new backup.
 
 mod naming;
 
@@ -6,8 +16,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use kinfolio_backup_branches::segments::{SegmentError, check, read};
-use kinfolio_backup_branches::{AWAY_PAUSE_MAX, Part, store_error};
+use kinfolio_backup_branches::segments::{SegmentError, check_continuity, read};
+use kinfolio_backup_branches::{AWAY_PAUSE_MAX, BranchRange, store_error};
 use kinfolio_backup_store::{BackupStore, BackupStoreError};
 use kinfolio_catalog::Catalog;
 use kinfolio_core::error::{Code, FeatureError, LibraryError, Result};
@@ -25,11 +35,11 @@ pub(crate) use naming::Setting;
 const ABOUT: &str = "This folder is a backup of Kinfolio. Leave this file as it is, and do not copy it to other backups.";
 
 /// The name of an empty file that identifies a chosen folder until it has a marker. The marker cannot be written when
-/// the folder is chosen, because it decides whether the backup is encrypted, which can be set later.
+/// the folder is chosen: the first write fixes whether the backup is encrypted, and people can set that later.
 const PLACEHOLDER: &str = ".kinfolio-chosen";
 
-/// Entries that a new file system has by itself.
-const NOBODYS: [&str; 8] = [
+/// Files and folders that operating systems create on an empty disk.
+const SYSTEM_ENTRIES: [&str; 8] = [
     "lost+found",
     ".Trash-1000",
     "System Volume Information",
@@ -54,7 +64,7 @@ pub enum DiskError {
         /// The backup's address.
         backup: String,
     },
-    /// A disk is connected, and has nothing in the backup's place.
+    /// A disk is connected, but has no backup at the address.
     #[error(
         "the disk that is connected has no backup at {backup}, so nothing is stored there. If it replaces the old disk, or the backup was erased, run `kinfolio household --replace-disk`. If the disks take turns, run `kinfolio household --add-disk`"
     )]
@@ -86,7 +96,7 @@ pub enum DiskError {
         /// The backup's address.
         backup: String,
     },
-    /// Disks can only alternate in a folder.
+    /// Disks can take turns only in a folder, and the backup is a cloud.
     #[error(
         "the backup {backup} is not in a folder, so it cannot have several disks: use the folder where the disks are mounted"
     )]
@@ -142,7 +152,7 @@ pub enum Refused {
 
 /// A backup's marker file, as JSON.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Mark {
+pub(crate) struct Marker {
     #[serde(default)]
     about: String,
     household: String,
@@ -150,14 +160,15 @@ pub(crate) struct Mark {
     disk: String,
     /// In Unix milliseconds.
     made_ms: i64,
-    /// Whether its name is the address alone.
+    /// Whether the disk's name in the ledger is the address alone, without the id.
     first: bool,
     /// The address at which the household has chosen this backup. Versions before 0.5 did not write it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) address: Option<String>,
 }
 
-impl Mark {
+impl Marker {
+    /// A marker with a new random id.
     pub(crate) fn new(household: HouseholdId, first: bool) -> Self {
         Self {
             about: ABOUT.to_owned(),
@@ -169,14 +180,15 @@ impl Mark {
         }
     }
 
-    /// The marker of a disk that the household knows by this id.
-    pub(crate) fn again(household: HouseholdId, disk: &str) -> Self {
+    /// A marker for a disk that has lost its own, and that the household knows by the id `disk`.
+    pub(crate) fn with_id(household: HouseholdId, disk: &str) -> Self {
         Self {
             disk: disk.to_owned(),
             ..Self::new(household, false)
         }
     }
 
+    /// Whether the id is well-formed.
     fn has_id(&self) -> bool {
         hex::decode(&self.disk).is_ok_and(|id| id.len() == ID_BYTES)
     }
@@ -186,7 +198,7 @@ impl Mark {
         self.household == household.to_string()
     }
 
-    /// Writes it into the backup. Returns false if that has one already, unless this one `replaces` it.
+    /// Writes the marker into the backup. Unless `replaces` is set, an existing marker stays, and the result is false.
     pub(crate) async fn write(&self, store: &BackupStore, replaces: bool) -> Result<bool> {
         let bytes = serde_json::to_vec_pretty(self).map_err(|error| {
             let error = std::io::Error::other(error);
@@ -196,7 +208,7 @@ impl Mark {
         written.map_err(store_error)
     }
 
-    /// The name of this disk at an address.
+    /// The name of this disk in the ledger, if the backup has this address.
     pub(crate) fn name(&self, address: &str) -> String {
         if self.first {
             address.to_owned()
@@ -207,28 +219,31 @@ impl Mark {
 }
 
 /// The backup's marker. `None` if it has none that can be read.
-pub(crate) async fn mark_of(store: &BackupStore) -> Result<Option<Mark>> {
+pub(crate) async fn read_marker(store: &BackupStore) -> Result<Option<Marker>> {
     match store.mark().await {
-        Ok(mark) => Ok(mark
-            .and_then(|mark| serde_json::from_slice(&mark).ok())
-            .filter(Mark::has_id)),
+        Ok(marker) => Ok(marker
+            .and_then(|marker| serde_json::from_slice(&marker).ok())
+            .filter(Marker::has_id)),
         Err(BackupStoreError::Damaged { .. }) => Ok(None),
         Err(error) => Err(store_error(error)),
     }
 }
 
-/// As [`mark_of`]. A marker that names another household beside the ledger of this one is damaged too.
-pub(crate) async fn intact_mark(
+/// As [`read_marker`], but a marker that names another household also counts as damaged if the folder holds the ledger
+/// of `household`.
+pub(crate) async fn intact_marker(
     store: &BackupStore,
     household: HouseholdId,
-) -> Result<Option<Mark>> {
-    let mark = mark_of(store).await?;
-    let is_damaged = mark.as_ref().is_some_and(|mark| !mark.is_of(household))
+) -> Result<Option<Marker>> {
+    let marker = read_marker(store).await?;
+    let is_damaged = marker
+        .as_ref()
+        .is_some_and(|marker| !marker.is_of(household))
         && matches!(
-            read(store, &Part::FIRST, 0).await,
-            Ok(Some(segment)) if check(store, 0, &segment, household, 0).is_ok()
+            read(store, &BranchRange::FIRST, 0).await,
+            Ok(Some(segment)) if check_continuity(store, 0, &segment, household, 0).is_ok()
         );
-    Ok(mark.filter(|_| !is_damaged))
+    Ok(marker.filter(|_| !is_damaged))
 }
 
 /// What a device knows about its household without a request to the backup.
@@ -239,9 +254,11 @@ pub(crate) struct KnownHousehold {
 }
 
 impl KnownHousehold {
-    /// The backup in this folder, with the household's name for it, and bound to the disk that is
-    /// connected now. `is_claimed`: whether this device has left a marker or a placeholder at its address. There is no
-    /// `setting` if the environment names the backup.
+    /// Accepts or refuses the folder of `store`, by the rules in the module's header. The returned store has its name
+    /// in the ledger, and works only while the same disk stays connected.
+    ///
+    /// `is_claimed` says that this device has seen a marker or left a placeholder at the address. `setting` is `None`
+    /// if the environment names the backup.
     ///
     /// # Errors
     /// [`DiskError`] if the folder holds something else.
@@ -253,27 +270,27 @@ impl KnownHousehold {
     ) -> Result<BackupStore> {
         let address = store.to_string();
         let household = self.node.status().household_id;
-        // Before the marker is read, so that one that is written from now on counts as new.
+        // The guard is made before the marker is read, so that it notices a marker that is written from now on.
         let unmarked = store.clone().guarded(&address, false);
-        let mut mark = intact_mark(&store, household).await?;
-        let mut is_taken = false;
-        if mark.is_none() {
-            is_taken = self.is_taken(&store, is_claimed).await?;
-            // Other work may have begun the backup and recorded that meanwhile, so the folder is read last.
-            mark = intact_mark(&store, household).await?;
+        let mut marker = intact_marker(&store, household).await?;
+        let mut expects_backup = false;
+        if marker.is_none() {
+            expects_backup = self.expects_backup(&store, is_claimed).await?;
+            // Other work may have started the backup and recorded that meanwhile, so the folder is read last.
+            marker = intact_marker(&store, household).await?;
         }
-        if let Some(mark) = mark {
-            if !mark.is_of(household) {
+        if let Some(marker) = marker {
+            if !marker.is_of(household) {
                 return Err(DiskError::OtherHousehold { backup: address }.into());
             }
             let known_at = match setting {
-                Some(setting) => self.address_in_ledger(&store, &mark, setting).await?,
+                Some(setting) => self.address_in_ledger(&store, &marker, setting).await?,
                 None => address.clone(),
             };
-            let store = store.guarded(&mark.name(&address), true);
-            return Ok(store.known_as(&mark.name(&known_at)));
+            let store = store.guarded(&marker.name(&address), true);
+            return Ok(store.known_as(&marker.name(&known_at)));
         }
-        if holds_ledger(&store, household).await? || !is_taken {
+        if holds_ledger(&store, household).await? || !expects_backup {
             return Ok(unmarked);
         }
         Err(if is_empty(&store) {
@@ -283,45 +300,45 @@ impl KnownHousehold {
         })
     }
 
-    /// Whether the records expect a backup at the address of this folder, so that it must not become a new one.
-    async fn is_taken(&self, store: &BackupStore, is_claimed: bool) -> Result<bool> {
+    /// Whether a backup is expected at the address of this folder, so that the folder must not become a new backup.
+    async fn expects_backup(&self, store: &BackupStore, is_claimed: bool) -> Result<bool> {
         let address = store.to_string();
-        let is_claimed = is_claimed || self.is_found(&address)?;
-        // It is written before those records, and removed once there is a marker.
+        let is_claimed = is_claimed || self.is_recorded(&address)?;
+        // The placeholder shows that this is the folder that was claimed. It is written before the claim is recorded.
         let has_placeholder =
             placeholder(store).is_some_and(|file| block_in_place(|| file.exists()));
         Ok(is_claimed && !has_placeholder || self.is_used(&address).await?)
     }
 
-    /// Whether a device has recorded a backup folder at this address.
-    fn is_found(&self, address: &str) -> Result<bool> {
+    /// Whether any device has recorded a backup folder at this address in the ledger.
+    fn is_recorded(&self, address: &str) -> Result<bool> {
         let folders = self.catalog.view()?.backup_folders()?;
         Ok(folders.values().any(|folder| folder.address == address))
     }
 
-    /// Whether the household already has a backup at this address.
+    /// Whether this device has stored segments at this address, or the ledger lists originals there.
     async fn is_used(&self, address: &str) -> Result<bool> {
-        if segment_position::is_noted(&self.layout, address) {
+        if segment_position::has_saved_progress(&self.layout, address) {
             return Ok(true);
         }
         let catalog = self.catalog.clone();
         let address = address.to_owned();
-        let look = move || Ok(!catalog.view()?.stored_at(&address)?.is_empty());
-        tokio::task::spawn_blocking(look).await?
+        let has_originals = move || Ok(!catalog.view()?.stored_at(&address)?.is_empty());
+        tokio::task::spawn_blocking(has_originals).await?
     }
 }
 
-/// Whether the backup holds this household's ledger.
+/// Whether the backup has a first segment. A damaged segment counts, and that of another household is an error.
 pub(crate) async fn holds_ledger(store: &BackupStore, household: HouseholdId) -> Result<bool> {
-    match read(store, &Part::FIRST, 0).await {
-        Ok(Some(segment)) => match check(store, 0, &segment, household, 0) {
-            Err(SegmentError::OtherHousehold { store, .. }) => {
-                Err(DiskError::OtherHousehold { store }.into())
+    match read(store, &BranchRange::FIRST, 0).await {
+        Ok(Some(segment)) => match check_continuity(store, 0, &segment, household, 0) {
+            Err(SegmentError::OtherHousehold { backup, .. }) => {
+                Err(DiskError::OtherHousehold { backup }.into())
             }
             Ok(()) | Err(_) => Ok(true),
         },
         Ok(None) => Ok(false),
-        // The task that stores the ledger reports this error.
+        // The worker `Ledger` reports this error.
         Err(error) if error.of_feature::<SegmentError>().is_some() => Ok(true),
         Err(error) => Err(error),
     }
@@ -332,7 +349,7 @@ pub(crate) fn placeholder(store: &BackupStore) -> Option<PathBuf> {
     Some(store.folder()?.join(PLACEHOLDER))
 }
 
-/// Whether its folder is empty, apart from a placeholder and entries of the file system.
+/// Whether the folder of `store` is empty, apart from a placeholder and [`SYSTEM_ENTRIES`].
 pub(crate) fn is_empty(store: &BackupStore) -> bool {
     store.folder().is_none_or(has_no_files)
 }
@@ -341,7 +358,7 @@ pub(crate) fn is_empty(store: &BackupStore) -> bool {
 pub(crate) fn has_no_files(folder: &Path) -> bool {
     let mut names = fs::read_dir(folder).into_iter().flatten().flatten();
     names.all(|entry| {
-        NOBODYS
+        SYSTEM_ENTRIES
             .iter()
             .chain([&PLACEHOLDER])
             .any(|name| entry.file_name() == *name)

@@ -6,8 +6,8 @@
 use kinfolio_backup_store::BackupStore;
 use kinfolio_core::tasks::power::Work;
 
-/// The kind of work that moving large files to or from this backup is.
-pub(crate) fn transfer_to(store: &BackupStore) -> Work {
+/// The kind of work, for the power policy, of moving large files to or from this backup.
+pub(crate) fn transfer_kind(store: &BackupStore) -> Work {
     if store.is_folder() {
         Work::Transfer
     } else {

@@ -1,6 +1,12 @@
-//! Originals that are not on this device, and that the backup lacks or has under another name. They are copied from an
-//! earlier backup or an earlier generation. If another PC has stored them in this folder under another path, they are
-//! only checked. So are those that were missing once, because the right disk may be back.
+//! The worker that brings originals into the backup although this device does not have them. `storing` can upload only
+//! local files.
+//!
+//! For example, a household changes from a disk to a cloud, and some old videos are only on the disk because no PC
+//! keeps them. [`Moving`] copies them from the disk to the cloud, and warns while it cannot. In the same way it copies
+//! an earlier generation of an original that was purged and added again.
+//!
+//! An original that may be in the backup already is only verified and recorded. Another PC may have stored it in the
+//! same folder under another path, or it was missing once and the right disk is back.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -18,33 +24,44 @@ use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use tokio::time::{Instant, sleep};
 
-use crate::metered::transfer_to;
+use crate::metered::transfer_kind;
 use crate::original_check::{open_at, original_id};
 use crate::work::Work;
 use crate::{Backup, messages, origin, storing};
 
 /// Photos looked up in one step.
-const LOOK_MAX: usize = 256;
+const PHOTOS_PER_STEP: usize = 256;
 
-/// The pause after a look at the awaited originals is this many times as long as the look took.
-const REST_PER_LOOK: u32 = 20;
+/// After going through the awaited originals, the worker pauses this many times as long as that took, up to
+/// [`REST_MAX`].
+const REST_FACTOR: u32 = 20;
 const REST_MAX: Duration = Duration::from_secs(30);
 
-/// Originals that are neither here nor in the backup, each with the number of other addresses that had it. Another
-/// PC may still store one under its own path, and the catalogue does not list that as a change.
+/// The originals that are neither on this device nor in the backup, each with the number of other addresses that have
+/// it. Another PC may still store one under its own path. The catalogue does not list that as a change, so these are
+/// polled.
 type Awaited = BTreeMap<FileHash, usize>;
 
+/// The worker that copies originals from an earlier backup or generation.
 #[derive(Default)]
 pub(crate) struct Moving {
-    /// The opening of the backup.
+    /// The [`BackupStore::opening`] for which the other fields are valid.
     opening: Option<u64>,
+    /// How far the catalogue was searched.
     seen: Cursor,
     awaited: Awaited,
-    /// Originals that no device has and that could not be copied, and the backups that have them.
-    stranded: (BTreeSet<FileHash>, BTreeSet<String>),
+    stranded: Stranded,
 }
 
-/// An original that may be in a backup.
+/// The originals that no device has, and that could not be copied.
+#[derive(Default)]
+struct Stranded {
+    originals: BTreeSet<FileHash>,
+    /// The addresses of the backups that have them.
+    addresses: BTreeSet<String>,
+}
+
+/// An original that this device lacks, and that this backup or another may have.
 struct Candidate {
     id: FileHash,
     size: u64,
@@ -52,7 +69,8 @@ struct Candidate {
     /// The other addresses at which it was stored.
     addresses: Vec<String>,
     is_on_a_device: bool,
-    /// Whether another version can take its place. It is copied if possible, but its loss is no trouble.
+    /// Whether another version can take its place. Such an original is copied if possible, but its loss is not
+    /// reported.
     is_needless: bool,
 }
 
@@ -71,7 +89,7 @@ impl Worker<Backup> for Moving {
         let Some(store) = store.filter(|store| store.is_marked() && backup.may_record()) else {
             return Ok(Next::Change);
         };
-        if !backup.power().allows(transfer_to(&store)) {
+        if !backup.power().allows(transfer_kind(&store)) {
             return Ok(Next::Change);
         }
         if self.opening != Some(store.opening()) {
@@ -80,31 +98,35 @@ impl Worker<Backup> for Moving {
                 ..Self::default()
             };
         }
-        // One of them shows whether it is worth trying all again.
-        let count = self.stranded.0.len();
-        self.copy(
-            backup,
-            &store,
-            self.stranded.0.first().copied().into_iter().collect(),
-        )
-        .await?;
-        if self.stranded.0.len() < count {
+        // One stranded original is tried. If that works, the earlier backup is back, and all originals are searched
+        // again.
+        let count = self.stranded.originals.len();
+        let sample = Vec::from_iter(self.stranded.originals.first().copied());
+        self.copy(backup, &store, sample).await?;
+        if self.stranded.originals.len() < count {
             (self.seen, self.stranded) = Default::default();
         }
         loop {
             let seen = self.seen;
             let (ids, upto) = backup
-                .read(move |view| Ok(view.changes(seen, LOOK_MAX)?))
+                .read(move |view| Ok(view.changes(seen, PHOTOS_PER_STEP)?))
                 .await?;
             self.copy(backup, &store, ids).await?;
             if std::mem::replace(&mut self.seen, upto) == upto {
                 break;
             }
         }
-        for ids in self.changed_records(backup, &store).await?.chunks(LOOK_MAX) {
+        for ids in self
+            .changed_records(backup, &store)
+            .await?
+            .chunks(PHOTOS_PER_STEP)
+        {
             self.copy(backup, &store, ids.to_vec()).await?;
         }
-        let (count @ 1.., Some(earlier)) = (self.stranded.0.len(), self.stranded.1.first()) else {
+        let (count @ 1.., Some(earlier)) = (
+            self.stranded.originals.len(),
+            self.stranded.addresses.first(),
+        ) else {
             backup.connection().clear_problem(Work::Moving);
             return Ok(Next::Change);
         };
@@ -118,19 +140,19 @@ impl Worker<Backup> for Moving {
 }
 
 impl Moving {
-    /// The awaited originals whose records have changed.
+    /// The awaited originals that have got or lost a record in some backup.
     async fn changed_records(&self, backup: &Backup, store: &BackupStore) -> Result<Vec<FileHash>> {
         if self.awaited.is_empty() {
             return Ok(Vec::new());
         }
         let awaited = self.awaited.clone();
         let name = store.to_string();
-        let look = backup.read(move |view| {
+        let read = backup.read(move |view| {
             let began = Instant::now();
             let mut changed = Vec::new();
             for (id, addresses) in awaited {
                 let stored = view.stored(&id)?;
-                if stored.iter().any(|(one, _)| *one == name)
+                if stored.iter().any(|(holder, _)| *holder == name)
                     || other_addresses(stored, &name).len() != addresses
                 {
                     changed.push(id);
@@ -138,11 +160,13 @@ impl Moving {
             }
             Ok((changed, began.elapsed()))
         });
-        let (changed, took) = look.await?;
-        sleep(REST_MAX.min(took * REST_PER_LOOK)).await;
+        let (changed, took) = read.await?;
+        sleep(REST_MAX.min(took * REST_FACTOR)).await;
         Ok(changed)
     }
 
+    /// Verifies or copies those of `ids` that are neither on this device nor recorded in the backup, and records them
+    /// as stored. Updates which originals are awaited and stranded.
     async fn copy(
         &mut self,
         backup: &Backup,
@@ -151,51 +175,58 @@ impl Moving {
     ) -> Result<()> {
         let mut stored = Vec::new();
         let mut stranded = Vec::new();
-        let (candidates, awaited) = absent(backup, store.to_string(), ids.clone()).await?;
-        for one in candidates {
-            let _permit = backup.power().wait_for(transfer_to(store)).await;
-            let object = original_id(one.id, one.generation);
-            let mut is_there = (store.is_folder() || !one.is_on_a_device)
-                && store.verify_original(object, one.size).await.is_ok();
+        let (candidates, awaited) = find_absent(backup, store.to_string(), ids.clone()).await?;
+        for candidate in candidates {
+            let _permit = backup.power().wait_for(transfer_kind(store)).await;
+            let object = original_id(candidate.id, candidate.generation);
+            // Verifying downloads the file. In a cloud that is done only if no device has the original.
+            let mut is_there = (store.is_folder() || !candidate.is_on_a_device)
+                && store.verify_original(object, candidate.size).await.is_ok();
             if !is_there
-                && let Some(bytes) = fetch_elsewhere(backup, store, one.id, one.size, 0).await?
+                && let Some(bytes) =
+                    fetch_elsewhere(backup, store, candidate.id, candidate.size, 0).await?
             {
-                match store.put_original(object, one.size, bytes).await {
+                match store.put_original(object, candidate.size, bytes).await {
                     Err(error) if error.is_about_all() => return Err(store_error(error)),
                     put => is_there = put.is_ok(),
                 }
             }
             if is_there {
-                stored.push((one.generation, one.id));
-            } else if !one.is_on_a_device && !one.is_needless && !one.addresses.is_empty() {
-                stranded.push(one.id);
-                self.stranded.1.extend(one.addresses);
+                stored.push((candidate.generation, candidate.id));
+            } else if !candidate.is_on_a_device
+                && !candidate.is_needless
+                && !candidate.addresses.is_empty()
+            {
+                stranded.push(candidate.id);
+                self.stranded.addresses.extend(candidate.addresses);
             }
         }
         storing::record_stored(backup, store, stored).await?;
         for id in &ids {
-            self.stranded.0.remove(id);
+            self.stranded.originals.remove(id);
             self.awaited.remove(id);
         }
         self.awaited.extend(awaited);
-        self.stranded.0.extend(stranded);
+        self.stranded.originals.extend(stranded);
         Ok(())
     }
 }
 
-/// Of the originals that are neither here nor in the backup, those that a backup may have, and all of them.
-async fn absent(
+/// Finds those of `ids` that are neither on this device nor recorded in the backup `name`. Returns the candidates that
+/// some backup may have, and all of them as awaited.
+async fn find_absent(
     backup: &Backup,
     name: String,
     ids: Vec<FileHash>,
 ) -> Result<(Vec<Candidate>, Awaited)> {
     let here = backup.clone();
-    let places = CopyHolders::of(backup);
-    let look = backup.read(move |view| {
+    let holders = CopyHolders::of(backup);
+    let read = backup.read(move |view| {
         let mut found = Vec::new();
         let mut awaited = Awaited::new();
         for (id, generation) in view.not_stored_with_needless(&name, &ids)? {
-            // The upload queue leaves out a needless version, even if it was just downloaded on demand.
+            // The upload queue leaves out a needless version, even if it was just downloaded on demand, so it is
+            // handled here.
             let is_needless = view.is_needless(&id)?;
             if here.stores().originals.can_read(&id) && !is_needless {
                 continue;
@@ -205,7 +236,7 @@ async fn absent(
             if (generation > 0 || !addresses.is_empty() || view.times_lost(&name, &id)? > 0)
                 && let Some(photo) = view.photo(&id)?
             {
-                let is_on_a_device = !places.copies(view, &id)?.devices.is_empty();
+                let is_on_a_device = !holders.copies(view, &id)?.devices.is_empty();
                 found.push(Candidate {
                     id,
                     size: photo.size,
@@ -218,9 +249,10 @@ async fn absent(
         }
         Ok((found, awaited))
     });
-    look.await
+    read.await
 }
 
+/// The addresses in the records `stored`, except for that of the backup `name`.
 fn other_addresses(stored: Vec<(String, i64)>, name: &str) -> Vec<String> {
     let addresses = stored
         .into_iter()
@@ -230,8 +262,10 @@ fn other_addresses(stored: Vec<(String, i64)>, name: &str) -> Vec<String> {
         .collect()
 }
 
-/// Reads an original that `store` does not have under its name. A device that imported it again without knowing of a
-/// purge has stored it as an earlier generation. Or it is in an earlier backup.
+/// Reads an original that `store` does not have in its current generation. `None` if no other copy can be read.
+///
+/// Earlier generations in `store` are tried first: a device that imported the file again without knowing of a purge has
+/// stored it so. Then the other backups in the original's records are tried.
 pub(crate) async fn fetch_elsewhere(
     backup: &Backup,
     store: &BackupStore,
@@ -239,15 +273,16 @@ pub(crate) async fn fetch_elsewhere(
     size: u64,
     offset: u64,
 ) -> Result<Option<ByteStream>> {
-    let look = backup.read(move |view| {
-        // A pending edit of another device must not make this one contact a new server.
+    let read = backup.read(move |view| {
+        // A pending edit of another device must not make this device contact a new server, so a cloud needs a decided
+        // record.
         let mut stored = view.stored(&id)?;
         let agreed = view.snapshot().settings()?.backup;
         let decided = view.snapshot().stored(&id)?;
         stored.retain(|(name, _)| {
             name.starts_with("file:")
                 || agreed.as_ref() == Some(name)
-                || decided.iter().any(|(one, _)| one == name)
+                || decided.iter().any(|(holder, _)| holder == name)
         });
         Ok((
             view.generation(&id)?,
@@ -255,8 +290,8 @@ pub(crate) async fn fetch_elsewhere(
             stored,
         ))
     });
-    let (generation, earlier, stored) = look.await?;
-    let mut places: Vec<_> = earlier
+    let (generation, earlier, stored) = read.await?;
+    let mut sources: Vec<_> = earlier
         .into_iter()
         .map(|earlier| (store.clone(), earlier))
         .collect();
@@ -267,9 +302,9 @@ pub(crate) async fn fetch_elsewhere(
             backup.connection().keys.seal(),
         )
         .await;
-        places.extend(opened.ok().map(|other| (other, generation)));
+        sources.extend(opened.ok().map(|other| (other, generation)));
     }
-    for (store, generation) in places {
+    for (store, generation) in sources {
         match open_at(&store, original_id(id, generation), size, offset).await {
             Ok(bytes) => return Ok(Some(bytes.map_err(io::Error::other).boxed())),
             Err(BackupStoreError::Missing { .. }) => {}

@@ -1,13 +1,15 @@
-//! Downloads blocks from the backup when this device cannot reach a quorum. Other devices stored
-//! them there before they went offline. Each block is checked like one from another device.
+//! Downloads blocks from the backup while no other device can supply them.
 //!
-//! This only reads. It also runs before the shown checkpoint is verified, because the verification
-//! needs these blocks.
+//! For example, two PCs have decided an import and were then switched off. A third PC that starts now reaches nobody,
+//! but finds the blocks in the backup and shows the new photos. Each block is checked like a block from another device.
+//!
+//! This module only reads from the backup. It also runs before the shown checkpoint is verified, because the
+//! verification needs these blocks.
 
 use std::time::Duration;
 
-use kinfolio_backup_branches::segments::{SegmentError, check, has, read};
-use kinfolio_backup_branches::{Part, entries, newest};
+use kinfolio_backup_branches::segments::{SegmentError, check_continuity, exists, read};
+use kinfolio_backup_branches::{BranchRange, newest_branch, read_epoch_entries};
 use kinfolio_backup_store::BackupStore;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::tasks::power;
@@ -16,53 +18,55 @@ use kinfolio_node::Node;
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{Excerpt, NodeError, Role, SubmitError};
 
-use crate::segment_position::{last_segment, noted, own_parts};
+use crate::segment_position::{last_segment, own_ranges, saved_progress};
 use crate::work::Work;
 use crate::{Backup, pace};
 
-/// How long other devices have to become reachable before the backup is asked.
-const OTHERS_FIRST: Duration = Duration::from_secs(2);
+/// How long other devices have after the start to become reachable, before the backup is asked.
+const START_DELAY: Duration = Duration::from_secs(2);
 
-/// Blocks submitted together. The ledger's thread has other work to do in between.
+/// So many blocks are handed to the node together. Its thread has other work to do in between.
 const BLOCKS_AT_ONCE: usize = 256;
 
-/// The place of the next block, and its backup.
-struct NextBlock {
-    of: String,
-    part: Part,
+/// The segment at which the next download starts.
+struct NextSegment {
+    /// The name of the backup.
+    backup_name: String,
+    range: BranchRange,
     number: u64,
 }
 
-/// Downloads new blocks from the backup while this device has no quorum.
+/// The worker that downloads new blocks from the backup while [`is_alone`] holds.
 #[derive(Default)]
 pub(crate) struct NewBlocks {
-    place: Option<NextBlock>,
+    position: Option<NextSegment>,
 }
 
 impl Worker<Backup> for NewBlocks {
     const WORK: power::Work = power::Work::Essential;
     const ERRORS: Errors<Backup> =
-        Errors::Shown(|backup, error| backup.connection().report(Work::NewBlocks, error));
+        Errors::Shown(|backup, error| backup.connection().report_round(Work::NewBlocks, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household, Trigger::BackupDisk];
-    const DELAY: Duration = OTHERS_FIRST;
+    const DELAY: Duration = START_DELAY;
     const NEEDS_PROOF: bool = false;
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
-        // While other devices are reachable, they have all blocks. Afterwards this device continues
-        // at another place, as it does after an error.
-        let mut place = self.place.take();
+        // The position is dropped after an error, and while other devices are reachable: they supply the blocks then,
+        // so the tip moves on.
+        let mut position = self.position.take();
         if !is_alone(backup.node()) {
             return Ok(Next::Change);
         }
         let Some(store) = backup.connection().open().await.transpose()? else {
             return Ok(Next::Change);
         };
-        let is_new = look(backup, &mut place).await?;
-        self.place = place;
+        let is_new = download(backup, &mut position).await?;
+        self.position = position;
         if is_new {
-            pace::note_news(backup);
+            pace::note_remote_change(backup);
             return Ok(Next::Now);
         }
+        // `Retry` starts with short pauses and lets them grow. A cloud's budget may ask for a longer pause.
         Ok(match pace::pause(backup, &store, &pace::BLOCKS) {
             pause if pause > Self::PAUSES.1 => Next::Within(pause),
             _ => Next::Retry,
@@ -70,14 +74,15 @@ impl Worker<Backup> for NewBlocks {
     }
 }
 
-/// Downloads the new blocks now, if this device has no quorum. Returns whether there were any.
+/// Downloads the new blocks now, if no other device can supply them. Returns whether there were any.
 pub async fn fetch(backup: &Backup) -> Result<bool> {
-    Ok(is_alone(backup.node()) && look(backup, &mut None).await?)
+    Ok(is_alone(backup.node()) && download(backup, &mut None).await?)
 }
 
-/// Whether no reachable group of devices is sure to know everything that was decided, while this
-/// device still follows the household. If the backup votes, this device and the backup can be a
-/// quorum, but only the backup knows what others have decided.
+/// Whether this device follows the household, but reaches no group of devices that is sure to know all decided blocks.
+///
+/// A quorum is not enough if the backup votes: this device and the backup can form one, while only the backup knows
+/// what other devices have decided.
 fn is_alone(node: &Node) -> bool {
     let status = node.status();
     let follows = matches!(status.standing, VotingStatus::Good | VotingStatus::Healing);
@@ -85,95 +90,108 @@ fn is_alone(node: &Node) -> bool {
     let others = status
         .members
         .iter()
-        .filter(|one| one.id != me && one.role != Role::Bucket);
-    let accompanied = others.clone().any(|one| one.reachable);
-    follows && (!status.quorum || others.count() > 0 && !accompanied)
+        .filter(|member| member.id != me && member.role != Role::Bucket);
+    let reaches_any = others.clone().any(|member| member.reachable);
+    follows && (!status.quorum || others.count() > 0 && !reaches_any)
 }
 
-/// Takes over all blocks that follow the tip. Returns whether there were any.
-async fn look(backup: &Backup, place: &mut Option<NextBlock>) -> Result<bool> {
+/// Adds all blocks that follow the local tip in the backup. Returns whether there were any. `position` saves the search
+/// for the first segment, and is updated.
+async fn download(backup: &Backup, position: &mut Option<NextSegment>) -> Result<bool> {
     let Some(store) = backup.connection().open().await.transpose()? else {
         return Ok(false);
     };
     let name = store.to_string();
-    let began = backup.node().tip().height;
-    for part in way(backup, &store).await? {
+    let tip_before = backup.node().tip().height;
+    for range in ranges_to_follow(backup, &store).await? {
         let next = backup.node().tip().height + 1;
-        if part.to.is_some_and(|to| next > to) || next < part.from {
+        // Only the range that contains the next block can continue the chain.
+        if range.to.is_some_and(|to| next > to) || next < range.from {
             continue;
         }
-        let before = place
+        let cached = position
             .take()
-            .filter(|one| one.of == name && one.part == part);
-        let mut number = match before {
-            Some(before) => before.number,
-            None => find(backup, &store, &part).await?,
+            .filter(|cached| cached.backup_name == name && cached.range == range);
+        let mut number = match cached {
+            Some(cached) => cached.number,
+            None => first_needed_segment(backup, &store, &range).await?,
         };
-        while is_alone(backup.node()) && has(&store, &part, number).await? {
-            let Some(segment) = read(&store, &part, number).await? else {
+        while is_alone(backup.node()) && exists(&store, &range, number).await? {
+            let Some(segment) = read(&store, &range, number).await? else {
                 break;
             };
-            take(backup, &store, &part, number, &segment).await?;
+            add_blocks(backup, &store, &range, number, &segment).await?;
             let tip = backup.node().tip().height;
-            if part.to.is_some_and(|to| tip >= to) {
+            if range.to.is_some_and(|to| tip >= to) {
                 break;
             }
             number += 1;
         }
-        let of = name.clone();
-        *place = Some(NextBlock { of, part, number });
+        let backup_name = name.clone();
+        *position = Some(NextSegment {
+            backup_name,
+            range,
+            number,
+        });
     }
-    Ok(backup.node().tip().height > began)
+    Ok(backup.node().tip().height > tip_before)
 }
 
-/// The path from the local tip: along the current branch, or along one that a surviving device
-/// started above the tip. For any other branch, the user has to decide whether to follow it.
-async fn way(backup: &Backup, store: &BackupStore) -> Result<Vec<Part>> {
-    let own = own_parts(backup, store);
-    let entries = entries(store).await?.all;
+/// The ranges from which blocks are downloaded. These lead to the newest branch if that continues the local chain and
+/// only surviving members have started its epochs. Otherwise they are the local chain's own, because a person has to
+/// decide whether this device follows another branch.
+async fn ranges_to_follow(backup: &Backup, store: &BackupStore) -> Result<Vec<BranchRange>> {
+    let own = own_ranges(backup, store);
+    let entries = read_epoch_entries(store).await?.epochs;
     if entries.is_empty() {
         return Ok(own);
     }
     let status = backup.node().status();
-    let newest = newest(store, &entries, Some(status.household_id)).await?;
-    let goes_on = newest.parts.len() >= own.len();
-    let shared = newest.parts.iter().zip(&own);
-    let shared = shared.filter(|(one, other)| one.line == other.line && one.from == other.from);
-    let forks_above = newest.parts.get(own.len() - 1).and_then(|part| part.to);
+    let newest = newest_branch(store, &entries, Some(status.household_id)).await?;
+    let is_long_enough = newest.ranges.len() >= own.len();
+    let shared = newest.ranges.iter().zip(&own);
+    let shared =
+        shared.filter(|(theirs, ours)| theirs.branch == ours.branch && theirs.from == ours.from);
+    let forks_above = newest.ranges.get(own.len() - 1).and_then(|range| range.to);
     let forks_above = forks_above.is_none_or(|fork| status.tip.height <= fork);
-    let continues_own = goes_on && shared.count() == own.len();
-    if continues_own && newest.by_survivors && forks_above {
-        Ok(newest.parts)
+    let continues_own = is_long_enough && shared.count() == own.len();
+    if continues_own && newest.is_by_survivors && forks_above {
+        Ok(newest.ranges)
     } else {
         Ok(own)
     }
 }
 
-/// Takes over the blocks of a segment that are not here yet.
-async fn take(
+/// Adds the blocks of a segment that are above the local tip and inside `range`.
+async fn add_blocks(
     backup: &Backup,
     store: &BackupStore,
-    part: &Part,
+    range: &BranchRange,
     number: u64,
     segment: &Excerpt,
 ) -> Result<()> {
     let household = backup.node().status().household_id;
     let next = backup.node().tip().height + 1;
-    check(store, number, segment, household, next)?;
+    check_continuity(store, number, segment, household, next)?;
     let new = segment
         .blocks()
         .iter()
-        .filter(|one| one.height() >= next && part.to.is_none_or(|to| one.height() <= to));
+        .filter(|block| block.height() >= next && range.to.is_none_or(|to| block.height() <= to));
     let new: Vec<_> = new.cloned().collect();
     for blocks in new.chunks(BLOCKS_AT_ONCE) {
         let learned = backup.node().add_external_blocks(blocks.to_vec()).await;
-        learned.map_err(|error| refused(backup, store, number, error))?;
+        learned.map_err(|error| rejection_error(backup, store, number, error))?;
     }
     Ok(())
 }
 
-/// Why the blocks of a segment were rejected.
-fn refused(backup: &Backup, store: &BackupStore, number: u64, error: SubmitError) -> LibraryError {
+/// The error for blocks that the node has rejected. It names the segment if the blocks do not fit the chain.
+fn rejection_error(
+    backup: &Backup,
+    store: &BackupStore,
+    number: u64,
+    error: SubmitError,
+) -> LibraryError {
     match &error {
         SubmitError::Ledger(why) if matches!(**why, NodeError::Unfit { .. }) => {
             LibraryError::from(SegmentError::Unfit {
@@ -186,22 +204,26 @@ fn refused(backup: &Backup, store: &BackupStore, number: u64, error: SubmitError
     }
 }
 
-/// The number of the segment to start at when searching for the block after the tip. Earlier
-/// segments are not read again.
-async fn find(backup: &Backup, store: &BackupStore, part: &Part) -> Result<u64> {
+/// The number of the last segment that starts no later than the block after the local tip. The saved progress is used
+/// instead if it is low enough. Otherwise this is a binary search.
+async fn first_needed_segment(
+    backup: &Backup,
+    store: &BackupStore,
+    range: &BranchRange,
+) -> Result<u64> {
     let next = backup.node().tip().height + 1;
     let begins_below = async |number| {
-        let first = read(store, part, number).await?;
-        let first = first.and_then(|one| one.blocks().first().map(|first| first.height()));
+        let first = read(store, range, number).await?;
+        let first = first.and_then(|segment| segment.blocks().first().map(|first| first.height()));
         Ok::<_, LibraryError>(first.is_some_and(|first| first <= next))
     };
-    if let Some(noted) = noted(backup, store, part)
-        && has(store, part, noted.last).await?
-        && begins_below(noted.last).await?
+    if let Some(saved) = saved_progress(backup, store, range)
+        && exists(store, range, saved.last_segment).await?
+        && begins_below(saved.last_segment).await?
     {
-        return Ok(noted.last);
+        return Ok(saved.last_segment);
     }
-    let Some(mut above) = last_segment(store, part, None).await? else {
+    let Some(mut above) = last_segment(store, range, None).await? else {
         return Ok(0);
     };
     let mut below = 0;

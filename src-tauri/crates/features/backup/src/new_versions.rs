@@ -1,5 +1,8 @@
-//! Asks before many new versions go into the backup. A program that tags a whole archive makes a new version of every
-//! file, and storing them would double the backup and its cost. The backup has the pictures already.
+//! Asks a person before many new versions go into the backup.
+//!
+//! A program that tags a whole archive in place makes a new version of every file. Storing them would double the backup
+//! and its cost, although the backup has the pictures already. So above a limit, `upload_queue` holds back the versions
+//! for which [`has_picture`] holds, until [`allow_new_versions`] is called.
 
 use kinfolio_catalog::{FileHash, View};
 use kinfolio_core::error::Result;
@@ -7,28 +10,28 @@ use kinfolio_core::folder::files::StateFile;
 
 use crate::Backup;
 
-/// So many new versions need no question: those of a tenth of the photos, within these limits.
-const UNASKED: (u64, u64) = (10, 300);
+/// The lower and upper limit of how many new versions need no question. In between, it is a tenth of the photos.
+const FREE_VERSIONS: (u64, u64) = (10, 300);
 
-/// How many versions the library had when people last agreed on this device.
+/// The file that says how many versions the library had when a person last agreed on this device.
 fn file(backup: &Backup) -> StateFile<u64> {
     StateFile::json(backup.layout().versions_allowed())
 }
 
-/// Whether further new versions have to wait for an answer. It blocks.
-pub(crate) fn need_answer(backup: &Backup, view: &View) -> Result<bool> {
+/// Whether further new versions have to wait until a person agrees. It blocks.
+pub(crate) fn needs_consent(backup: &Backup, view: &View) -> Result<bool> {
     let versions = view.count_other_versions()?;
-    let unasked = (view.count()? / 10).clamp(UNASKED.0, UNASKED.1);
-    if versions <= unasked {
+    let free = (view.count()? / 10).clamp(FREE_VERSIONS.0, FREE_VERSIONS.1);
+    if versions <= free {
         return Ok(false);
     }
     // Without the file, people are asked again.
     let allowed = file(backup).read().ok().flatten().unwrap_or(0);
-    Ok(versions > allowed + unasked)
+    Ok(versions > allowed + free)
 }
 
-/// Whether the backup with this name has another version of a file, with its picture and all its parts, and turned the
-/// same way.
+/// Whether the backup `name` has a version of the file `id` with the same picture, all its parts and the same
+/// orientation.
 pub(crate) fn has_picture(view: &View, name: &str, id: &FileHash) -> Result<bool> {
     let versions = view.versions(id)?;
     if versions.len() < 2 {
@@ -43,8 +46,11 @@ pub(crate) fn has_picture(view: &View, name: &str, id: &FileHash) -> Result<bool
         if file
             .metadata
             .picture()
-            .is_some_and(|one| one.has_all_of(own) && one.orientation == own.orientation)
-            && view.stored(&file.id)?.iter().any(|(one, _)| one == name)
+            .is_some_and(|other| other.has_all_of(own) && other.orientation == own.orientation)
+            && view
+                .stored(&file.id)?
+                .iter()
+                .any(|(holder, _)| holder == name)
         {
             return Ok(true);
         }

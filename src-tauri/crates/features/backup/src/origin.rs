@@ -1,6 +1,8 @@
-//! The backup that this device was restored from. Originals are also downloaded from there,
-//! whichever backup the household uses: it may be a second copy, or this device may not have the
-//! credentials for the household's backup.
+//! The *origin* of a restored library: the backup that it was restored from. `restore` saves a record of it.
+//!
+//! Originals are downloaded from the origin too, whichever backup the household's settings name. For example, the
+//! household backs up to a cloud, and the restore came from a copy on a disk. The new PC may have no credentials for
+//! the cloud, but still gets its photos from the disk.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -19,27 +21,28 @@ use tokio::sync::OnceCell;
 use crate::credentials::connect;
 use crate::keys::Keys;
 use crate::local::{folder_of, same_folder_elsewhere};
-use crate::marker::mark_of;
+use crate::marker::read_marker;
 
+/// The words for the restore modes in the record's file.
 const READ_ONLY: &str = "read-only";
 const ASK_FOR_FOLDERS: &str = "ask-for-folders";
 
-/// The saved data about that backup.
+/// What a restore saves about its origin. The file has one line for each field.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Noted {
-    /// Its address.
-    pub(crate) backup: String,
-    /// How many epochs it listed.
-    pub(crate) told: u64,
-    /// The last block that it held. The largest number if the restore founded a new household.
+pub(crate) struct OriginRecord {
+    /// The origin's address.
+    pub(crate) address: String,
+    /// How many numbered entries about epochs the origin had. `restore/continuation.rs` looks for later entries.
+    pub(crate) epoch_entries: u64,
+    /// The last block that the origin held. `Height::MAX` if the restore founded a new household.
     pub(crate) height: Height,
-    /// The household's name for it, if that differs from the address because disks alternate there.
+    /// The origin's name in the ledger, from its marker. `None` for a cloud, and for a folder without a marker.
     pub(crate) name: Option<String>,
     /// What this device was restored for.
     pub(crate) mode: RestoreMode,
 }
 
-impl Noted {
+impl OriginRecord {
     pub(crate) fn write(&self, layout: &Layout) -> Result<()> {
         let name = self.name.as_deref().unwrap_or_default();
         let mode = match self.mode {
@@ -47,24 +50,24 @@ impl Noted {
             RestoreMode::CopyAll => "",
             RestoreMode::AskForFolders => ASK_FOR_FOLDERS,
         };
-        let store = &self.backup;
-        let told = self.told;
+        let address = &self.address;
+        let epoch_entries = self.epoch_entries;
         let height = self.height;
-        let text = format!("{store}\n{told}\n{height}\n{name}\n{mode}\n");
+        let text = format!("{address}\n{epoch_entries}\n{height}\n{name}\n{mode}\n");
         StateFile::text(layout.restored_from()).write(&text)
     }
 
-    /// The data saved in the library at `layout`. `None` if it was not restored.
+    /// The record of the library at `layout`. `None` if the library was not restored.
     pub(crate) fn read(layout: &Layout) -> Result<Option<Self>> {
         let path = layout.restored_from();
         let Some(text) = StateFile::text(path.clone()).read()? else {
             return Ok(None);
         };
         let mut lines = text.lines();
-        let mut noted = || {
+        let mut parse = || {
             Some(Self {
-                backup: lines.next()?.to_owned(),
-                told: lines.next()?.parse().ok()?,
+                address: lines.next()?.to_owned(),
+                epoch_entries: lines.next()?.parse().ok()?,
                 height: lines.next()?.parse().ok()?,
                 name: lines
                     .next()
@@ -77,30 +80,31 @@ impl Noted {
                 },
             })
         };
-        let noted = noted();
+        let record = parse();
         let bad = || LibraryError::io("use", &path, io::ErrorKind::InvalidData.into());
-        noted.map(Some).ok_or_else(bad)
+        record.map(Some).ok_or_else(bad)
     }
 
-    /// Opens that backup for the library in `root`. Its disk may have another drive letter by now.
+    /// Opens the origin for the library in `root`. If that fails for a folder, the other disks are searched, because
+    /// the disk may have another drive letter by now.
     pub(crate) async fn open(
         &self,
         root: &Path,
         household: HouseholdId,
         seal: impl Fn() -> Result<Arc<Seal>>,
     ) -> Result<BackupStore> {
-        let error = match open_existing(root, &self.backup, seal()).await {
+        let error = match open_existing(root, &self.address, seal()).await {
             Ok(store) => return Ok(store),
             Err(error) => error,
         };
-        let Some(folder) = folder_of(&self.backup) else {
+        let Some(folder) = folder_of(&self.address) else {
             return Err(error);
         };
         for other in same_folder_elsewhere(folder).await {
             if let Ok(store) = open_existing(root, &other.to_string_lossy(), seal()).await
-                && let Ok(Some(mark)) = mark_of(&store).await
-                && mark.is_of(household)
-                && self.is_disk(&mark.name(&self.backup))
+                && let Ok(Some(marker)) = read_marker(&store).await
+                && marker.is_of(household)
+                && self.is_disk(&marker.name(&self.address))
             {
                 return Ok(store);
             }
@@ -116,7 +120,8 @@ impl Noted {
     }
 }
 
-/// Opens a backup of the library in `root` that is only read. Only an encrypted one needs `seal`.
+/// Opens a backup that is only read, with the credentials of the library in `root`. Fails if the backup is empty. An
+/// error in `seal` matters only if the backup is encrypted.
 pub(crate) async fn open_existing(
     root: &Path,
     address: &str,
@@ -127,7 +132,7 @@ pub(crate) async fn open_existing(
     match contents {
         Contents::Encrypted => Ok(store.with_keys(seal?, true)),
         Contents::Plain => Ok(store),
-        // For example a folder with another disk mounted. Nothing would be found there.
+        // Another disk may be mounted at the folder, for example.
         Contents::Nothing => Err(store_error(BackupStoreError::Missing {
             backup: store.to_string(),
             object: "the household's ledger".to_owned(),
@@ -135,11 +140,11 @@ pub(crate) async fn open_existing(
     }
 }
 
-/// The household's name for a backup, if it has a marker.
-pub(crate) async fn name(store: &BackupStore) -> Result<Option<String>> {
+/// The name of a backup at its present address, from its marker. `None` for a cloud, and for a folder without a marker.
+pub(crate) async fn name_from_marker(store: &BackupStore) -> Result<Option<String>> {
     if store.is_folder() {
-        let mark = mark_of(store).await?;
-        Ok(mark.map(|mark| mark.name(&store.to_string())))
+        let marker = read_marker(store).await?;
+        Ok(marker.map(|marker| marker.name(&store.to_string())))
     } else {
         Ok(None)
     }
@@ -148,7 +153,7 @@ pub(crate) async fn name(store: &BackupStore) -> Result<Option<String>> {
 /// The backup that a library was restored from, opened when it is first needed.
 pub(crate) struct RestoreSource {
     root: PathBuf,
-    noted: Option<Noted>,
+    record: Option<OriginRecord>,
     opened: OnceCell<BackupStore>,
 }
 
@@ -160,14 +165,14 @@ impl RestoreSource {
     pub(crate) fn of(root: &Path) -> Result<Self> {
         Ok(Self {
             root: root.to_path_buf(),
-            noted: Noted::read(&Layout::new(root))?,
+            record: OriginRecord::read(&Layout::new(root))?,
             opened: OnceCell::new(),
         })
     }
 
-    /// Its address. `None` if the library was not restored.
+    /// The origin's address. `None` if the library was not restored.
     pub(crate) fn address(&self) -> Option<&str> {
-        self.noted.as_ref().map(|noted| noted.backup.as_str())
+        self.record.as_ref().map(|record| record.address.as_str())
     }
 
     /// Whether the library was restored only to look at it.
@@ -177,26 +182,26 @@ impl RestoreSource {
 
     /// What the library was restored for. `None` if it was not restored.
     pub(crate) fn mode(&self) -> Option<RestoreMode> {
-        self.noted.as_ref().map(|noted| noted.mode)
+        self.record.as_ref().map(|record| record.mode)
     }
 
-    /// The household's name for it.
+    /// The origin's name in the ledger. `None` if the library was not restored.
     pub(crate) fn name(&self) -> Option<&str> {
-        let noted = self.noted.as_ref()?;
-        Some(noted.name.as_deref().unwrap_or(&noted.backup))
+        let record = self.record.as_ref()?;
+        Some(record.name.as_deref().unwrap_or(&record.address))
     }
 
-    /// The backup itself.
+    /// Opens the origin on the first call. `None` if the library was not restored.
     ///
     /// # Errors
-    /// It cannot be used.
+    /// The origin cannot be opened. The next call tries again.
     pub(crate) async fn open(
         &self,
         household: HouseholdId,
         keys: &Keys,
     ) -> Option<Result<&BackupStore>> {
-        let noted = self.noted.as_ref()?;
-        let open = || noted.open(&self.root, household, || keys.seal());
+        let record = self.record.as_ref()?;
+        let open = || record.open(&self.root, household, || keys.seal());
         Some(self.opened.get_or_try_init(open).await)
     }
 }

@@ -1,4 +1,7 @@
-//! Checks whether the backup still holds an original that the household has stored there.
+//! Checks a single original in the backup, where `checking` goes through all of them.
+//!
+//! The ledger's record says only that the original was stored once. Before a device drops its own copy, or gives up a
+//! suspect copy in the backup, it asks here what the backup has right now.
 
 use std::time::Duration;
 
@@ -13,9 +16,10 @@ use kinfolio_environment::now_ms;
 
 use crate::Backup;
 
-/// The name of the backup, if it holds a good copy of an original now. Cloud storage keeps its
-/// objects, so for a copy that was verified recently only the length is checked. In a folder the
-/// copy is hashed, and the folder must be the backup's.
+/// The name of the backup, if it holds an intact copy of the original now.
+///
+/// In a folder, the copy is hashed, and the folder must have its marker. A cloud keeps its objects intact and charges
+/// for downloads, so there only the length is checked if `verified_ms` is within the scrub interval.
 ///
 /// # Errors
 /// The backup fails.
@@ -31,7 +35,7 @@ pub(crate) async fn holds_now(
     if !store.is_marked() {
         return Ok(None);
     }
-    let object = object(backup, id).await?;
+    let object = current_id(backup, id).await?;
     let age = u64::try_from(now_ms().saturating_sub(verified_ms)).ok();
     let every = settings(backup).scrub_every.duration();
     let is_fresh = age.is_some_and(|age| Duration::from_millis(age) < every);
@@ -52,14 +56,14 @@ pub(crate) async fn holds_now(
     }
 }
 
-/// The original's name in the backup.
-pub(crate) async fn object(backup: &Backup, id: FileHash) -> Result<OriginalId> {
+/// The id of an original in the backup, in the generation that the catalogue has now.
+pub(crate) async fn current_id(backup: &Backup, id: FileHash) -> Result<OriginalId> {
     let generation = backup.read(move |catalog| Ok(catalog.generation(&id)?));
     Ok(original_id(id, generation.await?))
 }
 
-/// Whether an original is missing or damaged in the backup. Returns false for a backup without any
-/// of the household's data, because its disk may not be mounted.
+/// Whether an original is surely missing or damaged in the backup. A missing file does not count in a folder without a
+/// marker or in an empty cloud, because the backup itself may be away. An archived original does not count either.
 ///
 /// # Errors
 /// Same as [`holds_now`].
@@ -67,7 +71,7 @@ pub(crate) async fn lacks(backup: &Backup, id: FileHash, size: u64) -> Result<bo
     let Some(store) = backup.connection().open().await.transpose()? else {
         return Ok(false);
     };
-    let object = object(backup, id).await?;
+    let object = current_id(backup, id).await?;
     match store.verify_original(object, size).await {
         Ok(()) | Err(BackupStoreError::Archived { .. }) => Ok(false),
         Err(BackupStoreError::Damaged { .. }) => Ok(true),
@@ -79,11 +83,13 @@ pub(crate) async fn lacks(backup: &Backup, id: FileHash, size: u64) -> Result<bo
         Err(error) => Err(store_error(error)),
     }
 }
-/// The name of a photo's original in the backup.
+
+/// The id of an original in the backup, for a given generation.
 pub(crate) const fn original_id(id: FileHash, generation: Height) -> OriginalId {
     OriginalId::new(id.0).with_generation(generation)
 }
 
+/// Streams the verified bytes of an original of `size` bytes, from `offset` on.
 pub(crate) async fn open_at(
     store: &BackupStore,
     object: OriginalId,

@@ -1,5 +1,9 @@
-//! The previews of pending photos in the backup. No device may be there to ask for them, and a device that does not
-//! keep the originals cannot make them. The object has the length of the small one, the small one and the large one.
+//! Passes the previews of pending photos through the backup.
+//!
+//! A PC can learn of a new photo from a bundle while the PC that imported it is off. It cannot ask that PC for the
+//! previews then, and cannot draw them unless it downloads the original. So `storing` uploads them beside the original.
+//!
+//! One object has the length of the small preview (4 bytes, little-endian), the small preview and the large preview.
 
 use kinfolio_backup_branches::store_error;
 use kinfolio_backup_store::{BackupStore, OriginalId};
@@ -8,9 +12,9 @@ use kinfolio_core::error::{Result, preview_error};
 use kinfolio_stores::PreviewSize;
 
 use crate::Backup;
-use crate::original_check::object;
+use crate::original_check::current_id;
 
-/// Stores the previews of a photo, if it is pending.
+/// Uploads the previews of a photo, if the photo is pending and has both previews.
 pub(crate) async fn store(
     backup: &Backup,
     store: &BackupStore,
@@ -23,7 +27,7 @@ pub(crate) async fn store(
             return Ok(None);
         }
         if let Some(photo) = view.photo(&id)?.filter(|photo| photo.metadata.is_undrawn) {
-            // The import reports what goes wrong here.
+            // The previews of such a photo are drawn after its import. The import reports what goes wrong with that.
             let _ = here.stores().previews.drawing(
                 &id,
                 &here.stores().originals,
@@ -43,7 +47,7 @@ pub(crate) async fn store(
         .map_err(store_error)
 }
 
-/// Gets the previews of a pending photo. Returns whether they are here now.
+/// Downloads the previews of a pending photo. Returns whether this device has both now.
 pub(crate) async fn fetch(backup: &Backup, id: FileHash) -> Result<bool> {
     if !backup
         .read(move |view| Ok(view.is_pending_photo(&id)?))
@@ -55,7 +59,7 @@ pub(crate) async fn fetch(backup: &Backup, id: FileHash) -> Result<bool> {
     let Some(Ok(store)) = backup.connection().open().await else {
         return Ok(false);
     };
-    let Ok(both) = store.previews(object(backup, id).await?).await else {
+    let Ok(both) = store.previews(current_id(backup, id).await?).await else {
         return Ok(false);
     };
     let here = backup.clone();

@@ -1,11 +1,17 @@
-//! Deletes purged originals from the backup, each batch once per household.
+//! Deletes purged originals from the backup. The catalogue lists these *leftovers* in batches, one for each purge:
+//! copies that were stored before the purge, and copies whose upload ended after it. A device claims a batch through
+//! the ledger, deletes the files, and records that they are gone.
 //!
-//! The catalogue lists what to delete: copies that were stored before a purge, and copies from
-//! uploads that ended too late. A device claims a batch through the ledger, deletes it, and records
-//! that it is gone. If a photo is imported again in the meantime, its new copy has another name in
-//! the backup, so a late deletion cannot affect it. The deletion waits for uploads that began
-//! before the purge. The ledger orders the claims, so a device that claims an upload after the
-//! purge finds that there is nothing to upload.
+//! The backup may have the last copy, so a deletion waits for everything that could bring the photo back. For example,
+//! one PC purges a photo while another PC, out of reach, takes it out of the trash. The worker therefore first takes
+//! all pending edits and the work of other branches. It keeps an original that is needed after all.
+//!
+//! Two rules keep deletions and uploads apart:
+//!
+//! - A photo that is imported again gets a new generation, and so another name in the backup. A late deletion cannot
+//!   hit the new copy.
+//! - A deletion waits for an upload that was claimed before the purge. A device that claims an upload after the purge
+//!   sees the purge, and uploads nothing.
 
 use std::time::Duration;
 
@@ -25,32 +31,32 @@ use kinfolio_environment::now_ms;
 use kinfolio_node::MemberStatus;
 use kinfolio_node::{TaskName, TaskState};
 
-use crate::claim::{Turn, claim, finish, while_held, whose_turn};
+use crate::claim::{ClaimStatus, claim, claim_status, finish, with_renewals};
 use crate::error::BackupError;
 use crate::original_check::original_id;
 use crate::work::Work;
 use crate::{Backup, bundles, joining, pace, storing};
 
-/// Parallel requests.
-const AT_ONCE: usize = 8;
+/// So many originals are deleted in parallel.
+const DELETIONS_AT_ONCE: usize = 8;
 
-/// Pause while another device has the task, or while it is not decided which one has it.
-const LATER: Duration = Duration::from_secs(10);
+/// The first pause while a batch has to wait, for example for a majority or for another device's claim.
+const WAIT_PAUSE: Duration = Duration::from_secs(10);
 
-/// Deletes purged originals from the backup.
+/// The worker that deletes purged originals from the backup.
 #[derive(Default)]
 pub(crate) struct Purging {
-    /// The task that was claimed last. Further attempts at it add no blocks.
+    /// The task that was claimed last. It is not claimed again, so that repeated attempts add no blocks.
     claimed: Option<TaskName>,
     /// The pause while a batch has to wait.
     pause: Duration,
 }
 
 impl Purging {
-    /// Waits for other devices. Each attempt costs a cloud some requests, so the pauses grow there.
-    fn later(&mut self, backup: &Backup, store: &BackupStore) -> Duration {
+    /// The next pause while a batch has to wait. Each attempt costs a cloud some requests, so the pauses grow there.
+    fn next_pause(&mut self, backup: &Backup, store: &BackupStore) -> Duration {
         let longest = pace::pause(backup, store, &pace::WAITING_PURGE);
-        self.pause = (self.pause * 2).max(LATER).min(longest);
+        self.pause = (self.pause * 2).max(WAIT_PAUSE).min(longest);
         self.pause
     }
 }
@@ -58,19 +64,19 @@ impl Purging {
 impl Worker<Backup> for Purging {
     const WORK: power::Work = power::Work::Essential;
     const ERRORS: Errors<Backup> =
-        Errors::Shown(|backup, error| backup.connection().report(Work::Purge, error));
+        Errors::Shown(|backup, error| backup.connection().report_round(Work::Purge, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let Some(address) = backup.connection().name() else {
             return Ok(Next::Change);
         };
-        let Some((lot, _)) = first(backup, &address).await? else {
+        let Some((batch, _)) = next_batch(backup, &address).await? else {
             return Ok(Next::Change);
         };
         // Without a quorum no task can be assigned, and a restored device changes nothing by itself.
         if !backup.node().status().quorum {
-            return Ok(Next::Within(LATER));
+            return Ok(Next::Within(WAIT_PAUSE));
         }
         let mut others = purge_conflict::others(backup);
 
@@ -79,37 +85,40 @@ impl Worker<Backup> for Purging {
         };
         if store.to_string() != address {
             // Another disk is connected by now.
-            return Ok(Next::Within(LATER));
+            return Ok(Next::Within(WAIT_PAUSE));
         }
         // Do not claim work that cannot be done.
         store.reach().await.map_err(store_error)?;
         // Another device may have imported one of the files again, or taken it out of the trash.
         if !bundles::fetch_all(backup, &store).await? || !pending::has_heard_all(backup).await? {
-            return Ok(Next::After(self.later(backup, &store)));
+            return Ok(Next::After(self.next_pause(backup, &store)));
         }
-        // So may a device on another branch, and the backup may have its only copy.
-        if !joining::join_now(backup, &store).await? {
-            return Ok(Next::After(self.later(backup, &store)));
+        // A device on another branch may have done the same, and the backup may have that device's only copy.
+        if !joining::adopt_now(backup, &store).await? {
+            return Ok(Next::After(self.next_pause(backup, &store)));
         }
-        // A device may have left before it was asked.
+        // A device may have gone out of reach before it was asked, so the members are listed as they were before and
+        // after.
         others.extend(purge_conflict::others(backup));
         let task = format!(
             "delete purged originals from {address} (block {})",
-            lot.since
+            batch.since
         );
         let task = TaskName::new(task.as_bytes()).map_err(BackupError::Task)?;
         let is_repeated = self.claimed.as_ref() == Some(&task);
-        let turn = if is_repeated {
-            whose_turn(backup, &task).await?
+        let status = if is_repeated {
+            claim_status(backup, &task).await?
         } else {
             claim(backup, &task).await?
         };
-        let token = match turn {
-            Turn::Ours(token) => Some(token),
+        let token = match status {
+            ClaimStatus::Ours(token) => Some(token),
             // Any device may delete what remains after the task is done.
-            Turn::Done => None,
-            Turn::Undecided if is_repeated => None,
-            Turn::Theirs | Turn::Undecided => return Ok(Next::Within(self.later(backup, &store))),
+            ClaimStatus::Done => None,
+            ClaimStatus::Undecided if is_repeated => None,
+            ClaimStatus::Theirs | ClaimStatus::Undecided => {
+                return Ok(Next::Within(self.next_pause(backup, &store)));
+            }
         };
         self.claimed = Some(task.clone());
         // Use the catalogue as of the claim: another device may have done the work before.
@@ -117,18 +126,18 @@ impl Worker<Backup> for Purging {
             .projection()
             .wait_until_shown(backup.node().tip().height)
             .await?;
-        let before = lot.since;
-        let (lot, seen) = match first(backup, &address).await? {
-            Some((lot, seen)) if lot.since == before => (lot, seen),
+        let purge_height = batch.since;
+        let (batch, seen) = match next_batch(backup, &address).await? {
+            Some((batch, seen)) if batch.since == purge_height => (batch, seen),
             _ => return Ok(Next::Now),
         };
-        let count = lot.originals.len();
-        let deleting = delete(backup, &store, &address, (lot, seen), &others);
-        let gone = while_held(backup, &task, token.filter(|_| !is_repeated), deleting).await?;
+        let count = batch.originals.len();
+        let deleting = delete(backup, &store, &address, (batch, seen), &others);
+        let gone = with_renewals(backup, &task, token.filter(|_| !is_repeated), deleting).await?;
+        // Some originals are still being uploaded, or still needed. The pause is fixed, because the block with this
+        // device's own claim must not start the next attempt.
         if gone < count {
-            // Some are still being uploaded. The claim itself changes the ledger. It must not trigger
-            // the next attempt.
-            return Ok(Next::After(self.later(backup, &store)));
+            return Ok(Next::After(self.next_pause(backup, &store)));
         }
         self.pause = Duration::ZERO;
         if let Some(token) = token {
@@ -143,43 +152,48 @@ impl Worker<Backup> for Purging {
     }
 }
 
-/// The first batch of which not all has to wait, and the ledger height that it is based on.
-async fn first(backup: &Backup, address: &str) -> Result<Option<(Leftovers, Height)>> {
+/// The earliest batch with an original that does not have to wait, and the height of the catalogue that lists it.
+async fn next_batch(backup: &Backup, address: &str) -> Result<Option<(Leftovers, Height)>> {
     let address = address.to_owned();
     let others = purge_conflict::others(backup);
     let standings = standing::read(backup)?;
-    let look = backup.read(move |view| {
+    let read = backup.read(move |view| {
         let mut from = 0;
-        while let Some(lot) = view.snapshot().leftovers(&address, from)? {
-            for (id, _) in &lot.originals {
+        while let Some(batch) = view.snapshot().leftovers(&address, from)? {
+            for (id, _) in &batch.originals {
                 if fate(view, &others, &standings, id)? != Fate::Wait {
-                    return Ok(Some((lot, view.height().unwrap_or(0))));
+                    return Ok(Some((batch, view.height().unwrap_or(0))));
                 }
             }
-            from = lot.since + 1;
+            from = batch.since + 1;
         }
         Ok(None)
     });
-    look.await
+    read.await
 }
 
-/// Deletes a batch, except for originals that are still being uploaded, and records what is gone.
-/// Returns their number.
+/// Deletes the originals of a batch that [`delete_one`] allows, and records them as gone. Returns their number. After
+/// an error, those that were deleted so far are still recorded.
 async fn delete(
     backup: &Backup,
     store: &BackupStore,
     address: &str,
-    (lot, seen): (Leftovers, Height),
+    (batch, seen): (Leftovers, Height),
     others: &[MemberStatus],
 ) -> Result<usize> {
-    let mut gone = Vec::with_capacity(lot.originals.len());
-    let mut deletions = stream::iter(lot.originals.iter().copied())
-        .map(|one| async move { (one, delete_one(backup, store, address, one, others).await) })
-        .buffer_unordered(AT_ONCE);
+    let mut gone = Vec::with_capacity(batch.originals.len());
+    let mut deletions = stream::iter(batch.originals.iter().copied())
+        .map(|original| async move {
+            (
+                original,
+                delete_one(backup, store, address, original, others).await,
+            )
+        })
+        .buffer_unordered(DELETIONS_AT_ONCE);
     let mut failed = None;
-    while let Some((one, deleted)) = deletions.next().await {
+    while let Some((original, deleted)) = deletions.next().await {
         match deleted {
-            Ok(true) => gone.push(one),
+            Ok(true) => gone.push(original),
             Ok(false) => {}
             Err(error) => {
                 let is_about_all = is_about_all(&error);
@@ -196,6 +210,7 @@ async fn delete(
     failed.map_or(Ok(count), Err)
 }
 
+/// Whether an error would also hit all other deletions, and not just one file.
 fn is_about_all(error: &LibraryError) -> bool {
     as_store_error(error).is_none_or(BackupStoreError::is_about_all)
 }
@@ -226,8 +241,12 @@ async fn delete_one(
     Ok(true)
 }
 
-/// Whether this is the backup's only copy of a photo that was imported again, or that somebody edited without knowing
-/// of the purge. No device may have that one any more, so it is added again from here.
+/// Whether a purged original must stay in the backup for now. That is so in three cases:
+///
+/// - The photo was imported again, and its new generation is not in the backup yet.
+/// - Its [`Fate`] is not decided.
+/// - Somebody worked on the photo without knowing of the purge. No device may have the file any more, so this function
+///   adds the photo again from the backup's copy, if that is intact.
 async fn is_needed(
     backup: &Backup,
     store: &BackupStore,
@@ -237,7 +256,7 @@ async fn is_needed(
 ) -> Result<bool> {
     let name = store.to_string();
     let standings = standing::read(backup)?;
-    let look = backup.read(move |view| {
+    let read = backup.read(move |view| {
         let is_back = !view.not_stored(&name, &[id])?.is_empty();
         let fate = fate(view, &others, &standings, &id)?;
         Ok((
@@ -245,11 +264,11 @@ async fn is_needed(
             view.added(&id)?.filter(|_| fate == Fate::Restore),
         ))
     });
-    let (stays, rescued) = look.await?;
+    let (stays, rescued) = read.await?;
     let Some(photo) = rescued else {
         return Ok(stays);
     };
-    // A device that has the file adds it by itself.
+    // A device that has the file adds the photo again by itself.
     if !backup.stores().originals.can_read(&id) {
         match store
             .verify_original(original_id(id, generation), photo.size)
@@ -265,7 +284,8 @@ async fn is_needed(
     Ok(true)
 }
 
-/// Records in the ledger what the backup no longer holds.
+/// Records in the ledger that these originals are deleted, with one edit for each generation. `seen` is the height on
+/// which the deletion was based.
 async fn record(
     backup: &Backup,
     address: &str,
@@ -273,13 +293,13 @@ async fn record(
     mut gone: Vec<(FileHash, Height)>,
 ) -> Result<()> {
     gone.sort_unstable_by_key(|(id, generation)| (*generation, *id));
-    let of_one_life = gone.chunk_by(|(_, one), (_, other)| one == other);
-    let lots = of_one_life.flat_map(|lot| lot.chunks(PHOTOS_PER_PAYLOAD));
-    for lot in lots {
+    let by_generation = gone.chunk_by(|(_, left), (_, right)| left == right);
+    let batches = by_generation.flat_map(|same| same.chunks(PHOTOS_PER_PAYLOAD));
+    for batch in batches {
         let edit = LibraryEdit::Deleted {
             backup: address.to_owned(),
-            originals: lot.iter().map(|(id, _)| *id).collect(),
-            generation: lot.first().map_or(0, |(_, generation)| *generation),
+            originals: batch.iter().map(|(id, _)| *id).collect(),
+            generation: batch.first().map_or(0, |(_, generation)| *generation),
             seen,
         };
         send(backup, vec![edit.encode()]).await?;

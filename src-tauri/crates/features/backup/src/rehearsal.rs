@@ -1,6 +1,9 @@
-//! Rehearses a restore: reads all that one needs, with a sample of the originals, and writes again what is damaged or
-//! missing. Each scrub does that, and people can ask for it. A new backup, and one that an older version wrote, gets
-//! its spare files in the same way.
+//! Tests that a restore would work, without doing one. A *rehearsal* reads every file of the ledger and a sample of the
+//! originals, and writes again what is damaged or missing.
+//!
+//! Nobody reads old files of a backup in daily use, so damage would otherwise show only at a restore, when no device is
+//! left to repair it. Each scrub requests a rehearsal, and *Test the backup now* calls [`run`]. A new backup, and a
+//! backup that an older version wrote, gets its spare files in the same way.
 
 mod repair;
 
@@ -16,12 +19,12 @@ use kinfolio_environment::now_ms;
 use tokio::sync::watch;
 
 use crate::error::BackupError;
-use crate::metered::transfer_to;
+use crate::metered::transfer_kind;
 use crate::restore::{self, RestoreError};
 use crate::work::Work;
 use crate::{Backup, bundles, check_request, checking, ledger};
 
-/// What each backup has for people who have no Kinfolio.
+/// The files that each backup has for people without Kinfolio: their names and contents.
 const TEXTS: [(&str, &str); 2] = [
     ("README.txt", include_str!("rehearsal/README.txt")),
     (
@@ -30,7 +33,7 @@ const TEXTS: [(&str, &str); 2] = [
     ),
 ];
 
-/// Pause after originals were missing, in which they are stored again.
+/// If originals were missing, the rehearsal is repeated after this pause, in which they are stored again.
 const AFTER_LOSS: Duration = Duration::from_secs(3600);
 
 /// A scrub reads about this many files of the ledger in a cloud each day, to stay within a free account's caps.
@@ -46,7 +49,7 @@ pub struct Rehearsed {
     pub repaired: u64,
     /// The originals that were missing or damaged. They are stored again while a device runs that has them.
     pub lost_originals: u64,
-    /// The other originals that are not in the backup yet.
+    /// The originals that are not in the backup yet, without the lost originals.
     pub waiting_originals: u64,
 }
 
@@ -78,13 +81,13 @@ impl FeatureError for RehearsalError {
     }
 }
 
-/// Has the backup with this name rehearsed when it is next connected.
+/// Requests a rehearsal of the backup with this name, for the next time that it is connected.
 pub(crate) fn request(backup: &Backup, name: &str) {
     let knowledge = &backup.connection().knowledge;
-    if let Err(error) = knowledge.change(name, |known| known.is_due = true) {
+    if let Err(error) = knowledge.update(name, |known| known.is_due = true) {
         tracing::warn!(%error, "cannot save that a backup must be tested");
     }
-    knowledge.rehearsals.send_replace(());
+    knowledge.rehearsal_requests.send_replace(());
 }
 
 /// Rehearses a restore from the connected backup now.
@@ -104,9 +107,9 @@ pub async fn run(backup: &Backup) -> Result<Rehearsed> {
         return Err(RehearsalError::NoMember.into());
     }
     let name = store.to_string();
-    let _alone = backup.state.rehearsing.lock().await;
+    let _guard = backup.state.rehearsal_lock.lock().await;
     let knowledge = &backup.connection().knowledge;
-    knowledge.change(&name, |known| known.rehearsed_to = None)?;
+    knowledge.update(&name, |known| known.rehearsed_to = None)?;
     let mut rehearsed = Rehearsed::default();
     read_files(backup, &store, u64::MAX, &mut rehearsed).await?;
     rehearsed.lost_originals = check_originals(backup, &store).await?;
@@ -128,18 +131,19 @@ async fn count_absent(backup: &Backup, name: String) -> Result<u64> {
     count.await
 }
 
-/// Ends a rehearsal. Returns the number of originals that were missing or damaged.
+/// The last step of a rehearsal. Returns the number of originals that were missing or damaged. If there were any, the
+/// rehearsal stays due.
 async fn check_originals(backup: &Backup, store: &BackupStore) -> Result<u64> {
     let name = store.to_string();
     let knowledge = &backup.connection().knowledge;
     let checked = checking::check_now(backup, store).await;
     if matches!(&checked, Err(LibraryError::Feature(error)) if error.is_charged()) {
         // A cloud would charge for reading the ledger again, so only the check of the originals is repeated.
-        knowledge.change(&name, |known| known.is_due = false)?;
+        knowledge.update(&name, |known| known.is_due = false)?;
         check_request::request_check(backup, &name);
     }
     let lost = checked? as u64;
-    knowledge.change(&name, |known| {
+    knowledge.update(&name, |known| {
         known.is_due = lost > 0;
         if !known.is_due && !known.leaves_out_history {
             known.rehearsed_ms = Some(now_ms());
@@ -148,8 +152,8 @@ async fn check_originals(backup: &Backup, store: &BackupStore) -> Result<u64> {
     Ok(lost)
 }
 
-/// Reads and repairs everything but the originals, and stores what the backup lacks of the ledger. Returns false if it
-/// has stopped after about `files_max` files.
+/// Reads and repairs everything but the originals, and stores the blocks and pending edits that the backup lacks.
+/// Returns false if it has stopped after about `files_max` files. The next call continues there.
 async fn read_files(
     backup: &Backup,
     store: &BackupStore,
@@ -173,13 +177,13 @@ async fn read_files(
         store.keep_text(name, text).await.map_err(store_error)?;
     }
     let knowledge = &backup.connection().knowledge;
-    knowledge.change(&store.to_string(), |known| {
+    knowledge.update(&store.to_string(), |known| {
         (known.is_read, known.rehearsed_to) = (true, None);
     })?;
     Ok(true)
 }
 
-/// Does the rehearsals that are due.
+/// The worker that does the requested rehearsals and repairs.
 pub(crate) struct Rehearsing;
 
 impl Worker<Backup> for Rehearsing {
@@ -187,12 +191,12 @@ impl Worker<Backup> for Rehearsing {
     const ASKS_POWER_ITSELF: bool = true;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> =
-        Errors::Shown(|backup, error| backup.connection().report(Work::Rehearsal, error));
+        Errors::Shown(|backup, error| backup.connection().report_round(Work::Rehearsal, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::BackupDisk, Trigger::Household];
     const PAUSES: (Duration, Duration) = (Duration::from_secs(2), AFTER_LOSS);
 
     fn own_changes(backup: &Backup) -> Option<watch::Receiver<()>> {
-        Some(backup.connection().knowledge.rehearsals.subscribe())
+        Some(backup.connection().knowledge.rehearsal_requests.subscribe())
     }
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
@@ -203,13 +207,13 @@ impl Worker<Backup> for Rehearsing {
         if !store.is_marked() || !backup.may_record() {
             return Ok(Next::Change);
         }
-        let _alone = backup.state.rehearsing.lock().await;
+        let _guard = backup.state.rehearsal_lock.lock().await;
         let known = backup.connection().knowledge.of(&store.to_string());
-        let is_allowed = backup.power().allows(transfer_to(&store));
+        let is_allowed = backup.power().allows(transfer_kind(&store));
         if known.is_read && !(known.is_due && is_allowed) {
             return Ok(Next::Change);
         }
-        // A repair must not wait.
+        // Only a routine rehearsal of a cloud is spread over several days. A repair must not wait.
         let files_max = if store.is_folder() || !known.is_read {
             u64::MAX
         } else {

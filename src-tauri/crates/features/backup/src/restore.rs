@@ -1,11 +1,13 @@
-//! Restores a whole library from only the household's backup and its recovery key. It downloads the
-//! ledger and checks each block, and takes everything else that is there (`rest`). The catalogue comes
-//! from the latest checkpoint in the backup, or else it is built from the ledger.
+//! Creates a library from nothing but the household's backup and its recovery key. `kinfolio restore` and the app's
+//! welcome page call [`restore`], which has these steps:
 //!
-//! The folder becomes a library when both are complete. Until then the restore can be repeated. The
-//! originals are downloaded after the library is opened, as on every device that lacks some. The
-//! backup that the library was restored from is one of their sources ([`RestoreSource`]). Originals that
-//! somebody opens come first.
+//! - `ledger` downloads the blocks of the newest branch, and checks each block.
+//! - `catalog` builds the catalogue at the same time, from a checkpoint if there is one.
+//! - `salvage` adds everything else: pending edits, other branches, and what lies behind a gap.
+//!
+//! The folder becomes a library only at the very end, so an interrupted restore can simply be repeated. The originals
+//! are downloaded after the library is opened, as on every device that lacks some, and those that somebody opens come
+//! first. The backup of the restore is one of their sources (`origin.rs`).
 
 mod backup_choice;
 mod catalog;
@@ -17,9 +19,9 @@ mod unrecorded;
 
 use std::path::Path;
 
-use kinfolio_backup_branches::joining::Own;
-use kinfolio_backup_branches::segments::intact;
-use kinfolio_backup_branches::{Entries, Part, newest as newest_branch, store_error, with_forks};
+use kinfolio_backup_branches::joining::OwnChain;
+use kinfolio_backup_branches::segments::intact_copies;
+use kinfolio_backup_branches::{BranchRange, Entries, newest_branch, store_error, with_forks};
 use kinfolio_backup_store::{BackupStore, Contents};
 use kinfolio_catalog::{Cursor, FileHash};
 use kinfolio_core::error::{Code, FeatureError, LibraryError, Result, node_error};
@@ -36,9 +38,9 @@ use tokio::sync::watch;
 
 use crate::Backup;
 use crate::credentials::{self, Credentials, connect_with};
-use crate::keys::seal_of;
+use crate::keys::seal_for;
 use crate::local::{FoundFolder, LocalFile};
-use crate::origin::{self, Noted};
+use crate::origin::{self, OriginRecord};
 pub(crate) use backup_choice::RecordingBackupChoice;
 
 pub(crate) use gap::RepeatingPurges;
@@ -69,11 +71,11 @@ pub struct Restored {
 /// The download progress of a restored library's originals.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Originals {
-    /// Number of originals here.
+    /// How many originals this device has.
     pub here: u64,
     /// Originals that are not available at the moment, and why.
     pub missing: Vec<(FileHash, String)>,
-    /// Why the rest was not downloaded. `None` if each one was tried.
+    /// Why the rest was not downloaded. `None` if every original was tried.
     pub trouble: Option<String>,
 }
 
@@ -142,8 +144,8 @@ pub fn is_made_from(root: &Path, url: &str, key: &RecoveryKey) -> Result<bool> {
     if !layout.settings().exists() {
         return Ok(false);
     }
-    let noted = Noted::read(&layout)?;
-    let same = noted.is_some_and(|noted| noted.backup == url);
+    let record = OriginRecord::read(&layout)?;
+    let same = record.is_some_and(|record| record.address == url);
     Ok(same && recovery_key(root)?.to_text() == key.to_text())
 }
 
@@ -152,7 +154,7 @@ pub fn is_read_only(backup: &Backup) -> bool {
     backup.connection().origin.is_read_only()
 }
 
-/// The device that a restore makes.
+/// The device that a restore creates.
 #[derive(Clone, Copy, Debug)]
 pub struct NewDevice<'a> {
     /// Its name.
@@ -161,10 +163,10 @@ pub struct NewDevice<'a> {
     pub mode: RestoreMode,
 }
 
-/// Restores the library of the household with this recovery key from the backup at `url`, as a new
-/// device. The folder `root` must be empty or new. Credentials that were `entered`
-/// are saved. If an earlier restore was interrupted, this starts again. Calls `progress`
-/// with the number of ledger blocks that are here.
+/// Restores the household's library from the backup at `url` into the folder `root`, as a new device.
+///
+/// `root` must be empty or new, or hold an interrupted restore, which then starts again. Credentials that were
+/// `entered` are saved. `progress` is called with the number of blocks that are restored so far.
 ///
 /// # Errors
 /// The folder is not empty; the backup cannot be used, holds no household or another one.
@@ -180,90 +182,105 @@ pub async fn restore(
     // Check the address before anything is created, because most mistakes are there.
     let address = url.parse().map_err(store_error)?;
     let entered = entered.or(credentials::saved(root, &address)?);
-    let store = open(connect_with(&address, entered.as_ref())?, key).await?;
+    let store = open_with_key(connect_with(&address, entered.as_ref())?, key).await?;
     let layout = Layout::new(root);
-    let mark = layout.restoring();
+    // While this file exists, the folder is an unfinished restore. At the end it gets the device's settings.
+    let restoring_file = layout.restoring();
     let _lock = if layout.is_half_restored() {
-        reset_unfinished(&layout, &[mark.clone(), root.join(IDENTITY_FOLDER)])?
+        reset_unfinished(
+            &layout,
+            &[restoring_file.clone(), root.join(IDENTITY_FOLDER)],
+        )?
     } else {
         prepare(&layout, &[])?
     };
-    write_durably(&mark, b"")?;
+    write_durably(&restoring_file, b"")?;
     create_folders(&layout)?;
     if let Some(entered) = entered {
         credentials::save(root, &address, entered)?;
     }
     let mut entries = Entries::default();
-    entries.read_on(&store, true).await?;
-    let newest = newest_branch(&store, &entries.all, None).await?;
-    let parts = with_forks(&newest.parts, &entries.forks, |fork, next| {
+    entries.read_new(&store, true).await?;
+    let newest = newest_branch(&store, &entries.epochs, None).await?;
+    // A fork is followed only if it leads to the next epoch on the way to the newest branch.
+    let ranges = with_forks(&newest.ranges, &entries.forks, |fork, next| {
         next.is_some() && fork.next == next
     });
     let failed = |error| node_error(root, error);
     let restoring = Restoring::begin(root, key.clone()).map_err(failed)?;
-    let taken = restoring.taken();
-    let (coming, come) = watch::channel(None);
-    let ((restoring, chain), made) = tokio::try_join!(
-        ledger::restore(root, (&store, &parts), restoring, coming, progress),
-        catalog::make(&layout, &store, &taken, come),
+    let restored_blocks = restoring.taken();
+    let (progress_sender, progress_receiver) = watch::channel(None);
+    let ((restoring, chain), built) = tokio::try_join!(
+        ledger::restore(
+            root,
+            (&store, &ranges),
+            restoring,
+            progress_sender,
+            progress
+        ),
+        catalog::build(&layout, &store, &restored_blocks, progress_receiver),
     )?;
     let last = restoring.next().saturating_sub(1);
-    let last = taken.blocks(last, 1).map_err(LibraryError::Node)?;
-    let last = last.first().filter(|_| !chain.parts.is_empty());
+    let last = restored_blocks
+        .blocks(last, 1)
+        .map_err(LibraryError::Node)?;
+    // A newly founded household has only a block from just now, which says nothing about the backup's age.
+    let last = last.first().filter(|_| !chain.ranges.is_empty());
     let as_of_ms = last.map(|last| last.header().timestamp_ms);
-    // Its open files would keep Windows from renaming the ledger.
-    drop(taken);
+    // The open files of these blocks would keep Windows from renaming the ledger.
+    drop(restored_blocks);
     let ledger = restoring.finish(device.name).map_err(failed)?;
-    let told = entries.next;
+    let epoch_entries = entries.next_epoch;
     let node = open_node(root, &store).await?;
     let source = salvage::Source {
         root,
         node: &node,
-        catalog: &made.catalog,
-        backup: &store,
-        own: Own {
-            parts: &chain.parts,
-            restored: Some(&parts),
+        catalog: &built.catalog,
+        store: &store,
+        own: OwnChain {
+            ranges: &chain.ranges,
+            restored: Some(&ranges),
         },
     };
-    let rest = source.take_rest(entries, chain.stop).await;
+    // The node is closed even if this fails.
+    let salvaged = source.salvage(entries, chain.stop).await;
     node.close().await.map_err(failed)?;
-    let rest = rest?;
-    let noted = Noted {
-        backup: store.to_string(),
-        told,
-        height: if chain.parts.is_empty() {
+    let salvaged = salvaged?;
+    let record = OriginRecord {
+        address: store.to_string(),
+        epoch_entries,
+        height: if chain.ranges.is_empty() {
             Height::MAX
         } else {
-            ledger.tip.height.max(rest.end.saturating_sub(1))
+            ledger.tip.height.max(salvaged.end.saturating_sub(1))
         },
-        name: origin::name(&store).await?,
+        name: origin::name_from_marker(&store).await?,
         mode: device.mode,
     };
-    noted.write(&layout)?;
-    made.catalog.sync()?;
-    if made.is_given {
+    record.write(&layout)?;
+    built.catalog.sync()?;
+    if built.is_from_checkpoint {
         mark_unproven(&layout, ledger.tip.height)?;
     }
     let text = DeviceSettings::template(&ledger.household, device.name);
-    write_durably(&mark, text.as_bytes())?;
-    make_library(&layout, &mark)?;
+    write_durably(&restoring_file, text.as_bytes())?;
+    make_library(&layout, &restoring_file)?;
     Ok(Restored {
         household: ledger.household,
-        from_checkpoint: made.is_given,
+        from_checkpoint: built.is_from_checkpoint,
         as_of_ms,
         others: [chain.notes, newest.others].concat(),
-        left_out: rest.left_out,
+        left_out: salvaged.left_out,
     })
 }
 
 /// Opens the new ledger, so that pending edits can be added. They are adopted with this device's first change.
 async fn open_node(root: &Path, store: &BackupStore) -> Result<Node> {
-    // The household may know the folder by the path that it had on another PC.
+    // The household may know the folder by the path that it had on another PC, so this device's path is saved.
     if let Some(mut found) = FoundFolder::new("", store, root) {
-        // The first opening finds that out.
+        // The less safe answer stands until the first opening of the backup finds out.
         found.is_on_own_disk = true;
-        LocalFile::read(root).change(|local| local.folder = Some(found))?;
+        LocalFile::read(root).update(|local| local.folder = Some(found))?;
     }
     let path = root.to_owned();
     let node = tokio::task::spawn_blocking(move || Node::open(&path)).await?;
@@ -302,47 +319,48 @@ pub fn as_of_ms(backup: &Backup) -> Result<Option<i64>> {
 /// be read, or the library closes.
 pub async fn originals(backup: &Backup, progress: impl Fn(u64, u64)) -> Result<Originals> {
     let counted = backup.read(|view| Ok(view.count()? + view.count_trashed()?));
-    let all = counted.await?;
-    let mut coming = backup.copies().downloads.subscribe();
-    let mut proving = backup.projection().verification.subscribe();
+    let total = counted.await?;
+    let mut downloads = backup.copies().downloads.subscribe();
+    let mut verification = backup.projection().verification.subscribe();
     let closing = backup.tasks().closing();
     loop {
-        let now = coming.borrow_and_update().clone();
+        let now = downloads.borrow_and_update().clone();
         if now.settled || now.trouble.is_some() {
+            // Originals that were purged behind a gap are rightly missing.
             let purged = gap::purges(backup.layout().root());
             let failed = now.failed.iter().filter(|(id, _)| !purged.contains(id));
             return Ok(Originals {
-                here: all.saturating_sub(now.missing.unwrap_or(all) + now.held_back),
+                here: total.saturating_sub(now.missing.unwrap_or(total) + now.held_back),
                 missing: failed.map(|(&id, why)| (id, why.to_string())).collect(),
                 trouble: now.trouble,
             });
         }
         if let Some(CheckpointVerification {
             of, is_false: true, ..
-        }) = *proving.borrow_and_update()
+        }) = *verification.borrow_and_update()
         {
             return Err(LibraryError::FalseCheckpoint { height: of });
         }
-        progress(now.here.min(all), all);
+        progress(now.here.min(total), total);
         tokio::select! {
             () = closing.cancelled() => return Err(LibraryError::Closing),
-            changed = coming.changed() => changed.map_err(|_| LibraryError::Closing)?,
-            changed = proving.changed() => changed.map_err(|_| LibraryError::Closing)?,
+            changed = downloads.changed() => changed.map_err(|_| LibraryError::Closing)?,
+            changed = verification.changed() => changed.map_err(|_| LibraryError::Closing)?,
         }
     }
 }
 
-/// The backup with its key, if it holds anything and the key is right.
-async fn open(store: BackupStore, key: &RecoveryKey) -> Result<BackupStore> {
+/// Gives `store` its keys. Fails if the backup is empty, or if `key` is not the household's recovery key.
+async fn open_with_key(store: BackupStore, key: &RecoveryKey) -> Result<BackupStore> {
     let contents = store.contents().await.map_err(store_error)?;
-    let store = store.with_keys(seal_of(key), contents == Contents::Encrypted);
+    let store = store.with_keys(seal_for(key), contents == Contents::Encrypted);
     store.reach_to_read().await.map_err(store_error)?;
     // Damage is reported later, where the data is needed.
-    let first = intact(&store, &Part::FIRST, 0, true).await;
+    let first = intact_copies(&store, &BranchRange::FIRST, 0, true).await;
     let has_nothing = matches!(first, Ok(None)) && !store.has_data().await.map_err(store_error)?;
     if has_nothing {
-        let store = store.to_string();
-        return Err(LibraryError::from(RestoreError::NoLedger { store }));
+        let backup = store.to_string();
+        return Err(LibraryError::from(RestoreError::NoLedger { backup }));
     }
     let first = first.ok().flatten().unwrap_or_default().pop();
     let founding = first.and_then(|first| first.blocks().first().cloned());

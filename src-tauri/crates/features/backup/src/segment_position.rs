@@ -1,10 +1,15 @@
-//! This device's place in the backup's segments: how it is found, and saved for the next time.
+//! Where this device writes its next segment in the backup: how `ledger` finds that position, and how it is saved
+//! across restarts.
+//!
+//! The saved progress also reveals a loss. If this device has seen segment 40 and the backup now ends at segment 30,
+//! the disk was replaced by an older copy, or somebody has deleted files. The device then reports that, writes the
+//! segments again, and has the originals checked.
 
 use std::fs;
 use std::time::UNIX_EPOCH;
 
-use kinfolio_backup_branches::segments::{SegmentError, has, intact, read};
-use kinfolio_backup_branches::{Fork, Part, parts, with_forks};
+use kinfolio_backup_branches::segments::{SegmentError, exists, intact_copies, read};
+use kinfolio_backup_branches::{BranchRange, Fork, branch_ranges, with_forks};
 use kinfolio_backup_store::BackupStore;
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
@@ -12,58 +17,59 @@ use kinfolio_core::folder::layout::Layout;
 use kinfolio_core::services::KnownBackup;
 use kinfolio_node::{BlockHash, EpochId, Height};
 
-use crate::check_request::{self, of_disk};
+use crate::check_request::{self, for_disk};
 use crate::numbered::Numbered;
 use crate::work::Work;
 use crate::{Backup, messages};
 
-/// This device's place in the backup.
+/// The next segment that this device creates or compares.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct SegmentPosition {
-    /// The index of the part in the chain.
-    pub(crate) part: usize,
+    /// The index of the [`BranchRange`] among those of the chain.
+    pub(crate) range_index: usize,
     /// The number of the next segment.
     pub(crate) number: u64,
-    /// The first block that it must contain.
+    /// The first block that the segment must contain.
     pub(crate) next: Height,
-    /// The hash of the block before it, if known.
-    pub(crate) below: Option<BlockHash>,
-    /// Whether another device wrote the last segment.
-    pub(crate) is_second: bool,
+    /// The hash of the block before `next`, if known.
+    pub(crate) previous_hash: Option<BlockHash>,
+    /// Whether another device wrote the last segment, or may have. The next segment is then read before it is created.
+    pub(crate) lost_race: bool,
 }
 
-/// The parts of this device's chain in this backup.
-pub(crate) fn own_parts(backup: &Backup, store: &BackupStore) -> Vec<Part> {
+/// The ranges in which this backup stores this device's chain: one for each epoch, and one for each saved fork whose
+/// first block the chain still has.
+pub(crate) fn own_ranges(backup: &Backup, store: &BackupStore) -> Vec<BranchRange> {
     let forks = backup.connection().knowledge.of(&store.to_string()).forks;
     let is_own = |fork: &Fork, _| {
         let block = backup.node().block(fork.fork + 1).ok().flatten();
         block.is_some_and(|block| block.hash() == fork.block)
     };
-    with_forks(&parts(&backup.node().branches()), &forks, is_own)
+    with_forks(&branch_ranges(&backup.node().branches()), &forks, is_own)
 }
 
-/// The place to continue at in a part: the last existing segment, which is checked again, or the
-/// first one.
-pub(crate) async fn find(
+/// The position at which to continue in `ranges[index]`: the last intact segment, which is compared again, or else the
+/// first segment. Reports a loss if the saved last segment is gone.
+pub(crate) async fn find_position(
     backup: &Backup,
     store: &BackupStore,
-    parts: &[Part],
+    ranges: &[BranchRange],
     index: usize,
 ) -> Result<SegmentPosition> {
-    let part = &parts[index];
-    let noted = noted(backup, store, part);
-    if let Some(noted) = &noted
-        && !has(store, part, noted.last).await?
+    let range = &ranges[index];
+    let saved = saved_progress(backup, store, range);
+    if let Some(saved) = &saved
+        && !exists(store, range, saved.last_segment).await?
     {
-        let again = restart(store, part, index, noted.last).await?;
-        lost(backup, store, part, again.number, noted.next);
+        let again = position_before_loss(store, range, index, saved.last_segment).await?;
+        report_loss(backup, store, range, again.number, saved.next);
         return Ok(again);
     }
-    let mut last = last_segment(store, part, noted.map(|noted| noted.last)).await?;
+    let mut last = last_segment(store, range, saved.map(|saved| saved.last_segment)).await?;
     let mut first = None;
-    // A damaged one may lie behind the place where the own chain leaves this branch.
+    // Damaged segments at the end are skipped. They may lie behind the point at which this chain has left the branch.
     while let Some(number) = last {
-        first = intact(store, part, number, false)
+        first = intact_copies(store, range, number, false)
             .await?
             .unwrap_or_default()
             .pop();
@@ -74,57 +80,67 @@ pub(crate) async fn find(
     }
     let first = first.and_then(|last| last.blocks().first().map(|first| first.height()));
     Ok(SegmentPosition {
-        part: index,
+        range_index: index,
         number: last.unwrap_or(0),
-        next: first.unwrap_or(part.from),
-        below: None,
-        is_second: last.is_some(),
+        next: first.unwrap_or(range.from),
+        previous_hash: None,
+        lost_race: last.is_some(),
     })
 }
 
-/// The number of the last segment of a branch.
+/// The number of the last segment of a branch, or `None` if it has none. `hint` is a number that existed earlier.
 pub(crate) async fn last_segment(
     store: &BackupStore,
-    part: &Part,
-    noted: Option<u64>,
+    range: &BranchRange,
+    hint: Option<u64>,
 ) -> Result<Option<u64>> {
-    Numbered::Segments(part).last(store, noted).await
+    Numbered::Segments(range).last(store, hint).await
 }
 
-/// The saved progress of a backup.
-pub(crate) struct Noted {
-    line: String,
-    /// The last segment of the branch that existed.
-    pub(crate) last: u64,
-    /// The height after its last block.
+/// How far a backup reached when this device last wrote to it. Each disk has its own file.
+pub(crate) struct SavedProgress {
+    /// The name of the branch.
+    branch: String,
+    /// The number of the last segment that existed on the branch.
+    pub(crate) last_segment: u64,
+    /// The height after the last block of that segment.
     next: Height,
 }
 
-/// The saved progress of this backup on this branch.
-pub(crate) fn noted(backup: &Backup, store: &BackupStore, part: &Part) -> Option<Noted> {
-    let of_backup = read_note(backup, store);
-    of_backup.filter(|noted| noted.line == part.name())
+/// The saved progress of this backup, if it is on the branch of `range`.
+pub(crate) fn saved_progress(
+    backup: &Backup,
+    store: &BackupStore,
+    range: &BranchRange,
+) -> Option<SavedProgress> {
+    let of_backup = read_progress(backup, store);
+    of_backup.filter(|saved| saved.branch == range.name())
 }
 
-/// The saved epoch of this backup.
-pub(crate) fn noted_line(backup: &Backup, store: &BackupStore) -> Option<EpochId> {
-    read_note(backup, store)?.line.parse().ok()
+/// The branch of the saved progress. `None` for the first branch, and without saved progress.
+pub(crate) fn saved_branch(backup: &Backup, store: &BackupStore) -> Option<EpochId> {
+    read_progress(backup, store)?.branch.parse().ok()
 }
 
-fn read_note(backup: &Backup, store: &BackupStore) -> Option<Noted> {
+/// Reads the file. Its lines are the backup's name, the branch, the next segment and the next block.
+fn read_progress(backup: &Backup, store: &BackupStore) -> Option<SavedProgress> {
     let name = store.to_string();
-    let text = StateFile::text(of_disk(&backup.layout().backup_ledger(), &name)).read_cache()?;
+    let text = StateFile::text(for_disk(&backup.layout().backup_ledger(), &name)).read_cache()?;
     let mut lines = text.lines();
     let address = lines.next()?;
-    let line = lines.next()?.to_owned();
+    let branch = lines.next()?.to_owned();
     let number: u64 = lines.next()?.parse().ok()?;
     let next = lines.next()?.parse().ok()?;
     let last = number.checked_sub(1)?;
-    (address == name).then_some(Noted { line, last, next })
+    (address == name).then_some(SavedProgress {
+        branch,
+        last_segment: last,
+        next,
+    })
 }
 
 /// Whether there is saved progress for a backup at this address.
-pub(crate) fn is_noted(layout: &Layout, address: &str) -> bool {
+pub(crate) fn has_saved_progress(layout: &Layout, address: &str) -> bool {
     let text = StateFile::text(layout.backup_ledger())
         .read_cache()
         .unwrap_or_default();
@@ -132,88 +148,106 @@ pub(crate) fn is_noted(layout: &Layout, address: &str) -> bool {
 }
 
 /// When the progress of the backup with this name was last saved, in Unix milliseconds.
-pub(crate) fn noted_ms(layout: &Layout, name: &str) -> Option<i64> {
-    let noted = fs::metadata(of_disk(&layout.backup_ledger(), name)).ok()?;
-    let since = noted.modified().ok()?.duration_since(UNIX_EPOCH).ok()?;
+pub(crate) fn saved_at_ms(layout: &Layout, name: &str) -> Option<i64> {
+    let metadata = fs::metadata(for_disk(&layout.backup_ledger(), name)).ok()?;
+    let since = metadata.modified().ok()?.duration_since(UNIX_EPOCH).ok()?;
     i64::try_from(since.as_millis()).ok()
 }
 
-/// Whether a backup without a marker is the one that the progress under its name was saved for.
-pub(crate) async fn fits(backup: &Backup, store: &BackupStore) -> Result<bool> {
-    let parts = own_parts(backup, store);
-    let noted = parts
+/// Whether a backup without a marker has the last segment that was saved for its address. It is then taken for the same
+/// disk.
+pub(crate) async fn matches_saved_progress(backup: &Backup, store: &BackupStore) -> Result<bool> {
+    let ranges = own_ranges(backup, store);
+    let saved = ranges
         .iter()
         .rev()
-        .find_map(|part| Some((part, noted(backup, store, part)?)));
-    match noted {
-        Some((part, noted)) => has(store, part, noted.last).await,
+        .find_map(|range| Some((range, saved_progress(backup, store, range)?)));
+    match saved {
+        Some((range, saved)) => exists(store, range, saved.last_segment).await,
         None => Ok(false),
     }
 }
 
-/// Saves the backup's progress. If the file is lost, the backup is checked again.
-pub(crate) fn note(backup: &Backup, part: &Part, at: SegmentPosition) {
+/// Shows in the status and saves that the backup holds everything before `position`. If the file is lost, the position
+/// is searched for again.
+pub(crate) fn save_progress(backup: &Backup, range: &BranchRange, position: SegmentPosition) {
     let connection = backup.connection();
-    if let Some(last) = at.number.checked_sub(1) {
-        connection.expect_segment(part, last);
+    if let Some(last) = position.number.checked_sub(1) {
+        connection.expect_segment(range, last);
     }
     let mut is_new = false;
-    connection.note(|status| is_new = status.blocks.replace(at.next) != Some(at.next));
-    let Some(address) = connection.name().filter(|_| is_new && at.number > 0) else {
+    connection.update_status(|status| {
+        is_new = status.blocks.replace(position.next) != Some(position.next);
+    });
+    let Some(address) = connection.name().filter(|_| is_new && position.number > 0) else {
         return;
     };
-    let path = of_disk(&backup.layout().backup_ledger(), &address);
-    let text = format!("{address}\n{}\n{}\n{}\n", part.name(), at.number, at.next);
+    let path = for_disk(&backup.layout().backup_ledger(), &address);
+    let text = format!(
+        "{address}\n{}\n{}\n{}\n",
+        range.name(),
+        position.number,
+        position.next
+    );
     StateFile::text(path).write_cache(&text);
 }
 
-/// Where to continue after a missing segment: at the end of the segments before it. Everything from
-/// there on is written or compared again.
-pub(crate) async fn restart(
+/// The position after the last existing segment below the number `missing`. Everything from there on is written or
+/// compared again.
+pub(crate) async fn position_before_loss(
     store: &BackupStore,
-    part: &Part,
+    range: &BranchRange,
     index: usize,
     missing: u64,
 ) -> Result<SegmentPosition> {
-    let segments = Numbered::Segments(part);
-    let last = if has(store, part, 0).await? {
+    let segments = Numbered::Segments(range);
+    let last = if exists(store, range, 0).await? {
         Some(segments.last_between(store, 0, missing).await?)
     } else {
         None
     };
     let end = match last {
-        Some(last) => read(store, part, last).await?.map(|last| last.end()),
+        Some(last) => read(store, range, last).await?.map(|last| last.end()),
         None => None,
     };
     Ok(SegmentPosition {
-        part: index,
+        range_index: index,
         number: last.map_or(0, |last| last + 1),
-        next: end.unwrap_or(part.from),
-        below: None,
-        is_second: true,
+        next: end.unwrap_or(range.from),
+        previous_hash: None,
+        lost_race: true,
     })
 }
 
-/// Reports that segments are gone. Originals may be gone as well.
-pub(crate) fn lost(backup: &Backup, store: &BackupStore, part: &Part, number: u64, blocks: Height) {
-    // It is not known yet which backup this is.
+/// Reports that the segments from `number` on are gone, which held the blocks below the height `blocks`. Also requests
+/// a repair, and a check of the originals, which may be gone as well.
+pub(crate) fn report_loss(
+    backup: &Backup,
+    store: &BackupStore,
+    range: &BranchRange,
+    number: u64,
+    blocks: Height,
+) {
+    // A folder without a marker may be another disk, which never had these segments.
     if !store.is_marked() {
         return;
     }
     let lost = SegmentError::Lost {
         backup: store.local_name(),
-        line: part.name(),
+        branch: range.name(),
         number,
         blocks,
     };
-    let mut told = lost.message();
+    let mut message = lost.message();
     if store.is_folder() {
-        told = messages::LOSS_ON_DISK.with_part("loss", told);
+        message = messages::LOSS_ON_DISK.with_part("loss", message);
         check_request::request_check(backup, &store.to_string());
     } else {
         backup.connection().notify_disk_change();
     }
-    backup.connection().report_problem(Work::Loss, told);
+    backup
+        .connection()
+        .report_problem(Work::SegmentsLost, message);
     if let Err(error) = backup
         .connection()
         .knowledge

@@ -1,5 +1,7 @@
-//! Helps to choose a place for the backup, or to find it for a restore. Changes no setting of the household. `root` is
-//! the library's folder, which does not exist yet before a restore.
+//! What the dialogs for setting up a backup and for restoring need: the connected disks, their folders, and a test of
+//! an address. Nothing here changes the household's settings. `choice.rs` does that.
+//!
+//! `root` is always the library's folder, which does not exist yet before a restore.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -24,16 +26,16 @@ use crate::local::{FOLDER_NAME, LocalFile};
 pub use kinfolio_backup_store::Address;
 pub use kinfolio_core::backup_name::address_of;
 
-/// What people call the disk that has no id in its name.
-pub(crate) const FIRST: &str = "first";
+/// What people call the first disk, which has no id in its name.
+pub(crate) const FIRST_DISK: &str = "first";
 
-/// Enough for a disk to spin up. A NAS that is off may never answer.
+/// How long a disk may take to answer. That is enough to spin up, while a NAS that is off may never answer.
 const DISK_TIME: Duration = Duration::from_secs(10);
 
 /// Time limit for all requests of a test.
 const TEST_TIME: Duration = Duration::from_secs(30);
 
-/// Most folders that are listed inside another.
+/// At most this many subfolders are listed.
 const FOLDERS_MAX: usize = 1000;
 
 /// A disk or folder that could take a backup.
@@ -41,9 +43,9 @@ const FOLDERS_MAX: usize = 1000;
 pub struct Folder {
     /// Its path.
     pub path: PathBuf,
-    /// Where a backup in it is, or should go.
+    /// The folder in which a backup is, or would be created: this folder itself, or `Kinfolio Backup` inside it.
     pub backup: PathBuf,
-    /// Whether one is there, of any household.
+    /// Whether that folder holds a backup of any household.
     pub has_backup: bool,
     /// The free space.
     pub free_bytes: u64,
@@ -53,10 +55,10 @@ pub struct Folder {
     pub folders: Vec<PathBuf>,
 }
 
-/// What a test has found.
+/// What [`test()`] has found at an address.
 #[derive(Clone, Debug)]
 pub struct Tested {
-    /// Whether a backup is there, of any household.
+    /// Whether the address holds a backup of any household.
     pub has_backup: bool,
     /// Whether the store was found able to vote.
     pub can_vote: bool,
@@ -64,22 +66,22 @@ pub struct Tested {
     pub remarks: Vec<crate::Remark>,
 }
 
-/// The address that somebody means in a terminal, where a path can be relative. A single word is a path only if that
-/// folder exists, so that `off` does not become the backup.
+/// Parses an address that was typed in a terminal, where a path can be relative. A single word is a path only if that
+/// folder exists, so that `--bucket off` does not choose a folder named `off`.
 ///
 /// # Errors
 /// It is no address.
 pub fn typed_address(text: &str) -> Result<Address> {
     let path = Path::new(text);
     let is_path = path.is_dir() || path.components().count() > 1 && !text.contains(':');
-    let whole = std::path::absolute(path).ok().filter(|_| is_path);
-    let whole = whole.as_deref().and_then(Path::to_str);
-    whole.unwrap_or(text).parse().map_err(store_error)
+    let absolute = std::path::absolute(path).ok().filter(|_| is_path);
+    let absolute = absolute.as_deref().and_then(Path::to_str);
+    absolute.unwrap_or(text).parse().map_err(store_error)
 }
 
-/// What people call the disk with this name in the ledger.
+/// The id by which people know the disk with this name in the ledger.
 pub fn disk_id(name: &str) -> &str {
-    disk_of(name).unwrap_or(FIRST)
+    disk_of(name).unwrap_or(FIRST_DISK)
 }
 
 /// Whether a folder is on the library's disk, or would be if it were created. It blocks.
@@ -121,7 +123,8 @@ pub async fn folder(root: &Path, path: &Path) -> Option<Folder> {
     timeout(DISK_TIME, looking).await.ok()?.ok()?
 }
 
-/// The backup that the app has made on the disk or in the folder at this address. Otherwise the address itself.
+/// The address of the folder `Kinfolio Backup` inside `address`, if that holds a backup. Otherwise `address` itself. So
+/// people can name just the disk for a restore.
 pub async fn existing_backup(root: &Path, address: Address) -> Address {
     let inside = async {
         let path = address.folder()?;
@@ -133,6 +136,7 @@ pub async fn existing_backup(root: &Path, address: Address) -> Address {
     inside.await.unwrap_or(address)
 }
 
+/// Describes an existing folder. `None` if its free space cannot be read. It blocks.
 fn describe(root: &Path, path: &Path) -> Option<Folder> {
     let backup = if path.ends_with(FOLDER_NAME) || has_backup(path) {
         path.to_owned()
@@ -162,6 +166,7 @@ fn describe(root: &Path, path: &Path) -> Option<Folder> {
     })
 }
 
+/// Whether a folder holds a backup of any household. It blocks, and must run on a blocking thread of the runtime.
 fn has_backup(folder: &Path) -> bool {
     let store = folder
         .to_string_lossy()
@@ -219,19 +224,20 @@ pub async fn test(
 pub async fn prepare(backup: &Backup, url: &str, entered: Option<Credentials>) -> Result<Tested> {
     let root = backup.layout().root();
     let address: Address = url.parse().map_err(store_error)?;
-    let store = address.to_string();
-    // If the folder of the current backup is missing, its disk may be.
+    let name = address.to_string();
+    // If the current backup's folder is missing, its disk may be away. The folder must not be created on the mount
+    // point.
     let is_disk_missing = || {
         let connection = backup.connection();
-        connection.address().as_ref() == Some(&store)
-            && !block_in_place(|| connection.local().is_on_connected_disk(&store, root))
+        connection.address().as_ref() == Some(&name)
+            && !block_in_place(|| connection.local().is_on_connected_disk(&name, root))
     };
     if let Some(folder) = address.folder()
         && folder.ends_with(FOLDER_NAME)
         && folder.parent().is_some_and(Path::is_dir)
         && !is_disk_missing()
     {
-        create_folder(folder, &store)?;
+        create_folder(folder, &name)?;
     }
     let tested = test(root, url, entered.clone(), true).await?;
     if let Some(entered) = entered.filter(|_| address.folder().is_none()) {
@@ -241,18 +247,18 @@ pub async fn prepare(backup: &Backup, url: &str, entered: Option<Credentials>) -
     Ok(tested)
 }
 
-/// Creates the folder of the backup at the address `store`, and those above it that are missing.
-pub(crate) fn create_folder(folder: &Path, backup: &str) -> Result<()> {
+/// Creates `folder` and its missing parents. `address` names the backup in an error.
+pub(crate) fn create_folder(folder: &Path, address: &str) -> Result<()> {
     let Some(parent) = folder.parent().filter(|_| !folder.is_dir()) else {
         return Ok(());
     };
-    create_folder(parent, store)?;
+    create_folder(parent, address)?;
     let created = fs::create_dir(folder).and_then(|()| sync_folder(parent));
-    // The disk may have no access rights.
+    // This fails on a file system without access rights, such as exFAT.
     let _ = kinfolio_common::platform::inherit_access(folder, parent);
     created.map_err(|error| {
         store_error(BackupStoreError::Denied {
-            backup: store.to_owned(),
+            backup: address.to_owned(),
             detail: error.to_string(),
         })
     })

@@ -1,6 +1,9 @@
-//! A checkpoint that is being uploaded to the backup, saved in a file beside the library. So its
-//! hash is known before the upload, the catalogue is not locked during the upload, and after a
-//! crash exactly the same bytes are sent again.
+//! The local copy of a checkpoint that `checkpoints` is uploading: one file with the content, and one with its
+//! manifest.
+//!
+//! Going through a file has three benefits. The hash is known before the upload, the catalogue is not held during a
+//! slow upload, and after a crash exactly the same bytes are sent again. The manifest is written last, so content
+//! without a manifest is incomplete and is ignored.
 
 use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
@@ -24,8 +27,9 @@ use crate::checkpoint_manifest::CheckpointManifest;
 /// Bytes read at a time.
 const PIECE_BYTES: usize = 256 << 10;
 
-/// A complete checkpoint from an earlier run, if it belongs to this device's chain.
-pub(crate) fn left(backup: &Backup) -> Result<Option<CheckpointManifest>> {
+/// The manifest of a complete local checkpoint from an earlier attempt, if its last block is in this device's chain. It
+/// blocks.
+pub(crate) fn existing(backup: &Backup) -> Result<Option<CheckpointManifest>> {
     let layout = backup.layout();
     let manifest = fs::read(layout.spooled_manifest()).ok();
     let Some(manifest) = manifest.and_then(|bytes| CheckpointManifest::decode(&bytes)) else {
@@ -38,8 +42,9 @@ pub(crate) fn left(backup: &Backup) -> Result<Option<CheckpointManifest>> {
     Ok(Some(manifest).filter(|manifest| is_ours && size.is_ok_and(|size| size == manifest.size)))
 }
 
-/// Writes the current catalogue to the file. `None` if it does not match the chain at the moment.
-pub(crate) fn fill(backup: &Backup) -> Result<Option<CheckpointManifest>> {
+/// Writes the current catalogue as a local checkpoint, and returns its manifest. `None` if the catalogue does not match
+/// the chain at the moment, or if the library closes. It blocks.
+pub(crate) fn create(backup: &Backup) -> Result<Option<CheckpointManifest>> {
     let status = backup.node().status();
     let snapshot = backup.projection().catalog.snapshot()?;
     let Some(height) = snapshot.height() else {
@@ -91,7 +96,7 @@ fn write(tasks: &Tasks, snapshot: &Snapshot, path: &Path) -> Result<Option<([u8;
     Ok((!closing.is_cancelled()).then(|| (hash.finalize().into(), size)))
 }
 
-/// Streams the file.
+/// Streams the content.
 pub(crate) async fn read(
     layout: &Layout,
 ) -> Result<impl Stream<Item = io::Result<Bytes>> + Send + use<>> {
@@ -100,8 +105,8 @@ pub(crate) async fn read(
     Ok(ReaderStream::with_capacity(file, PIECE_BYTES))
 }
 
-/// Whether there is a file.
-pub(crate) fn is_there(layout: &Layout) -> bool {
+/// Whether either of the two files exists.
+pub(crate) fn exists(layout: &Layout) -> bool {
     layout.spooled().exists() || layout.spooled_manifest().exists()
 }
 

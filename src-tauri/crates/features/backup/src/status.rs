@@ -1,4 +1,5 @@
-//! The status of the backup, as people see it.
+//! Puts together the backup's status for people: what the workers have reported to the connection, and how far the
+//! backup is behind this device's ledger and originals. It sends no request to a cloud.
 
 use kinfolio_core::household::peers;
 use kinfolio_core::services::KnownBackup;
@@ -9,30 +10,33 @@ use crate::{Backup, disks, messages};
 /// The status of the backup on this device. `None` if none is set.
 pub fn status(backup: &Backup) -> Option<Status> {
     let status = backup.connection().status()?;
-    // Without the choice of this backup, the next restore would go back to an earlier one.
+    // After a restore, the choice of this backup may still have to be recorded (`restore/backup_choice.rs`). That
+    // counts as a missing change, because the next restore would go back to an earlier backup.
     let lacks_choice = backup.may_record() && backup.connection().restored_from().is_some();
     let blocks = backup.node().tip().height + 1;
     // The disk may take seconds, so it is asked before the counts are locked.
-    let connected = backup.connection().shown_as_connected();
+    let connected = backup.connection().connected_name_for_display();
     let counts = backup.copies().counts.borrow();
     let name = backup.connection().name();
     let knowledge = &backup.connection().knowledge;
     let known = knowledge.of(name.as_deref().unwrap_or_default());
     let counted = name.and_then(|name| counts.as_ref()?.backup(&name));
-    let backed_up = status
-        .backed_up
+    // The count of stored batches is valid only at the height at which it was taken, because a block takes batches
+    // away.
+    let stored_batches = status
+        .flushed_at
         .filter(|(height, _)| height + 1 == blocks)
         .map_or(0, |(_, batches)| batches);
     let changes_behind = backup
         .node()
         .watch_pending()
         .borrow()
-        .saturating_sub(backed_up) as u64;
+        .saturating_sub(stored_batches) as u64;
     let changes_behind = changes_behind + u64::from(lacks_choice);
     let address = status.backup.as_deref().unwrap_or_default();
     let is_checked = status.checked == Some(*backup.connection().disk_changes().borrow())
         || !backup.may_record();
-    // The backup has gone on without a removed device, which is no fault of the backup.
+    // The backup has gone on without a removed device, so its errors are no fault of the backup.
     let trouble = status.trouble.map(|trouble| {
         if peers::is_removed(backup) {
             messages::REMOVED.into()
@@ -50,6 +54,7 @@ pub fn status(backup: &Backup) -> Option<Status> {
         originals: counted.map(|counted| counted.stored.saturating_sub(status.lost)),
         // The count may be a moment old. Originals that arrived since must be stored, too.
         waiting: counted.map(|counted| counted.waiting.max(status.waiting.unwrap_or(0))),
+        // The backup is not called up to date before its originals were checked.
         blocks_behind: status
             .blocks
             .map(|held| blocks.saturating_sub(held) + changes_behind.min(1))

@@ -1,11 +1,16 @@
-//! Stores originals in the backup, each once per household.
+//! The worker that uploads originals to the backup. In each round it takes some originals from the [`UploadQueue`],
+//! claims them through the ledger, uploads them, reads them back, and records them as stored.
 //!
-//! A device claims an original through the ledger, uploads it, reads it back, and records it
-//! together with others. Then the task is done. If the process dies in between, its claim expires,
-//! or the device finds the claim again as its own. A repeated upload finds the original already
-//! there. So a crash costs at most one upload, and storing an original twice does no harm. Without a
-//! majority nothing can be claimed, and each device stores what it has. After a failure nothing is
-//! claimed either until an upload succeeds, so a failure that repeats adds no blocks.
+//! **An original is recorded as stored only after the backup also has the photo's record.** A restore needs both.
+//! Otherwise a photo could be called safe, its card be erased and the PC be lost, and the backup would have only a file
+//! without a name.
+//!
+//! Claims keep two PCs from uploading the same file, but storing an original twice does no harm:
+//!
+//! - After a crash, the claim expires, or the device finds it again as its own. The repeated upload finds the original
+//!   already there.
+//! - Without a majority nothing can be claimed, and each device uploads what it has.
+//! - After a failure nothing is claimed until an upload succeeds, so a failure that repeats adds no blocks.
 
 mod claims;
 
@@ -32,44 +37,45 @@ use tokio::time::Instant;
 use tokio_util::task::AbortOnDropHandle;
 
 use crate::claim::{self, RENEW_EVERY};
-use crate::disks::{Marked, marked};
-use crate::metered::transfer_to;
+use crate::disks::{MarkerState, ensure_marker};
+use crate::metered::transfer_kind;
 use crate::original_check::original_id;
 use crate::upload_queue::UploadQueue;
 use crate::work::Work;
 use crate::{Backup, bundles, new_versions, previews};
 pub(crate) use claims::task;
-use claims::{Claimed, claim, free, renew};
+use claims::{Upload, claim, renew, unclaimed};
 
-/// Parallel uploads of large originals. Each uses at most 24 MiB of memory.
+/// So many large originals are uploaded in parallel. Each uses at most 24 MiB of memory.
 const UPLOADS_AT_ONCE: u32 = 3;
 
-/// So many small originals take the place of a large one. Their time goes to waiting: for answers of a cloud, or for
-/// syncs, which a disk does together if they come together.
+/// So many small originals can be uploaded instead of one large original. They mostly wait: for the answers of a cloud,
+/// or for syncs, which a disk does together if they come together.
 const SMALL_PER_LARGE: u32 = 16;
 
 /// An original is small up to this size, and large from [`SMALL_PER_LARGE`] times as much.
 const SMALL_BYTES: u64 = 64 << 10;
 
-/// Large originals that are claimed together. While the backup has a problem, only one is tried.
+/// So many large originals are claimed in one round. While the backup has a problem, only one original is tried.
 const CLAIMED_AT_ONCE: u32 = 64;
 
-/// The same for small ones.
+/// The most originals in one round, however small they are.
 const SMALL_CLAIMED_AT_ONCE: usize = 512;
 
 /// How long a stored original may wait to be recorded together with others.
 const RECORD_EVERY: Duration = Duration::from_secs(2);
 
-/// Pause before postponed originals are looked at again.
+/// The pause before postponed originals are tried again.
 const POSTPONED_PAUSE: Duration = Duration::from_secs(5);
 
-/// Stores missing originals in the backup.
+/// The worker that uploads the originals that the backup lacks.
 pub(crate) struct Storing {
     files: Arc<dyn PhotoFiles>,
-    waiting: UploadQueue,
-    /// How many originals had been downloaded or had come back at the last look.
-    downloaded: u64,
-    /// How many had been repaired.
+    queue: UploadQueue,
+    /// The sum of all counters of originals that arrived on this device, when the skipped originals were last
+    /// rescanned.
+    arrivals: u64,
+    /// The count of repaired originals in the last round.
     repaired: u64,
 }
 
@@ -77,8 +83,8 @@ impl Storing {
     pub(crate) fn new(files: Arc<dyn PhotoFiles>) -> Self {
         Self {
             files,
-            waiting: UploadQueue::default(),
-            downloaded: 0,
+            queue: UploadQueue::default(),
+            arrivals: 0,
             repaired: 0,
         }
     }
@@ -89,7 +95,7 @@ impl Worker<Backup> for Storing {
     const ASKS_POWER_ITSELF: bool = true;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> =
-        Errors::Shown(|backup, error| backup.connection().report(Work::Originals, error));
+        Errors::Shown(|backup, error| backup.connection().report_round(Work::Originals, error));
     const TRIGGERS: &'static [Trigger] = &[
         Trigger::Catalogue,
         Trigger::BackupDisk,
@@ -104,30 +110,31 @@ impl Worker<Backup> for Storing {
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let connection = backup.connection();
-        let is_new = self.waiting.switch_to(connection.name().as_deref());
+        let is_new = self.queue.switch_to(connection.name().as_deref());
         let repaired = *backup.copies().suspects.repairs().borrow();
+        // An upload may have failed because the local file was damaged, and that file may be intact now.
         if std::mem::replace(&mut self.repaired, repaired) != repaired {
-            self.waiting.retry_failed();
-            self.waiting.doubt_all();
+            self.queue.retry_failed();
+            self.queue.mark_all_skipped();
         }
-        let downloaded = connection.status().map_or(0, |status| status.arrived)
+        // The queue has skipped originals that were not on this device. If any original has arrived, they are
+        // rescanned.
+        let arrivals = connection.status().map_or(0, |status| status.arrived)
             + repaired
             + backup.copies().downloads.borrow().here
             + *backup.stores().in_place.arrivals().borrow();
-        if self.waiting.len() == 0
-            && std::mem::replace(&mut self.downloaded, downloaded) != downloaded
-        {
-            self.waiting.look_again();
+        if self.queue.len() == 0 && std::mem::replace(&mut self.arrivals, arrivals) != arrivals {
+            self.queue.rescan_skipped();
         }
-        // At first it is unknown whether the backup is there.
+        // A new backup is treated like one with a problem, because it is unknown whether it can be reached.
         let after_trouble = is_new || connection.has_trouble(Work::Originals);
-        let is_more = round(backup, &self.files, &mut self.waiting, after_trouble).await?;
-        Ok(match is_more {
+        let has_more = upload_some(backup, &self.files, &mut self.queue, after_trouble).await?;
+        Ok(match has_more {
             true => Next::Now,
-            // Postponed originals are tried again.
+            // Postponed originals, a rescan or the marker are still to do.
             false
-                if self.waiting.len() > 0
-                    || self.downloaded != downloaded
+                if self.queue.len() > 0
+                    || self.arrivals != arrivals
                     || connection.is_unmarked() =>
             {
                 Next::Within(POSTPONED_PAUSE)
@@ -137,12 +144,12 @@ impl Worker<Backup> for Storing {
     }
 }
 
-/// Claims, uploads and records some originals, or only one after an error. Returns false if there
-/// is nothing to do.
-async fn round(
+/// Claims, uploads and records some originals, or only one `after_trouble`. Returns whether the next round should
+/// follow at once.
+async fn upload_some(
     backup: &Backup,
     files: &Arc<dyn PhotoFiles>,
-    waiting: &mut UploadQueue,
+    queue: &mut UploadQueue,
     after_trouble: bool,
 ) -> Result<bool> {
     let connection = backup.connection();
@@ -150,14 +157,14 @@ async fn round(
         return Ok(false);
     };
     let address = store.to_string();
-    look(backup, waiting, &address).await?;
-    match marked(backup, &store).await? {
-        Marked::Before => {}
-        Marked::Now => return Ok(true),
-        Marked::NotYet => return Ok(false),
+    refresh_queue(backup, queue, &address).await?;
+    match ensure_marker(backup, &store).await? {
+        MarkerState::Present => {}
+        MarkerState::JustWritten => return Ok(true),
+        MarkerState::Undecided => return Ok(false),
     }
     let is_paused = !store.is_folder() && backup.node().traffic().state().paused;
-    if is_paused || !backup.power().allows(transfer_to(&store)) {
+    if is_paused || !backup.power().allows(transfer_kind(&store)) {
         return Ok(false);
     }
     let limit = if after_trouble {
@@ -165,97 +172,108 @@ async fn round(
     } else {
         SMALL_CLAIMED_AT_ONCE
     };
-    let mut ready = waiting.ready(limit, Instant::now());
+    let mut ready = queue.ready(limit, Instant::now());
     let mut claimed_weight = 0;
     ready.retain(|(_, size, _)| {
         claimed_weight += weight(*size);
         claimed_weight <= CLAIMED_AT_ONCE * SMALL_PER_LARGE
     });
-    let free = free(backup, waiting, &address, ready).await?;
+    let free = unclaimed(backup, queue, &address, ready).await?;
+    // After trouble the round goes on without uploads, to find out whether the backup can be reached again.
     if free.is_empty() && !after_trouble {
         return Ok(false);
     }
-    // Claiming takes a moment between two uploads. A backup that fails again and again must not prevent sleep.
-    let _permit = (!after_trouble).then(|| backup.power().begin(transfer_to(&store)));
+    // The permit keeps the PC awake while it claims. A backup that fails again and again must not prevent sleep.
+    let _permit = (!after_trouble).then(|| backup.power().begin(transfer_kind(&store)));
     // Do not claim work that cannot be done.
     store.reach().await.map_err(store_error)?;
     if !backup.may_record() {
         return Ok(false);
     }
-    let mut claimed = claim(backup, waiting, free).await?;
-    if let Some(token) = claimed.iter().filter_map(|one| one.token).max() {
-        // Originals that were purged before the claim are not uploaded: see `purging`.
+    let mut claimed = claim(backup, queue, free).await?;
+    if let Some(token) = claimed.iter().filter_map(|original| original.token).max() {
+        // Originals that were purged before the claim must not be uploaded (see `purging`), so the queue catches up
+        // first.
         backup.projection().wait_until_shown(token).await?;
-        look(backup, waiting, &address).await?;
-        claimed.retain(|one| waiting.holds(one.id, one.generation));
+        refresh_queue(backup, queue, &address).await?;
+        claimed.retain(|original| queue.holds(original.id, original.generation));
     }
     if claimed.is_empty() {
         return Ok(false);
     }
-    let stored = store(backup, files, waiting, &store, claimed).await;
-    waiting.is_failing = stored.is_err();
-    connection.note(|status| status.waiting = Some(waiting.len()));
+    let stored = upload_claimed(backup, files, queue, &store, claimed).await;
+    queue.is_failing = stored.is_err();
+    connection.update_status(|status| status.waiting = Some(queue.len()));
     stored.map(|()| true)
 }
 
-/// For how many small originals one of this size counts.
+/// How many small originals an original of this size counts as.
 fn weight(size: u64) -> u32 {
     size.div_ceil(SMALL_BYTES).clamp(1, SMALL_PER_LARGE.into()) as u32
 }
 
-async fn look(backup: &Backup, waiting: &mut UploadQueue, address: &str) -> Result<()> {
+/// Brings the queue up to date with the catalogue, and shows its counts in the status.
+async fn refresh_queue(backup: &Backup, queue: &mut UploadQueue, address: &str) -> Result<()> {
     let here = backup.clone();
     let address = address.to_owned();
-    let mut looking = std::mem::take(waiting);
-    let looked = backup.read(move |catalog| {
-        let need_answer = new_versions::need_answer(&here, catalog)?;
-        looking.look(catalog, &here.stores().originals, &address, need_answer)?;
-        Ok(looking)
+    let mut taken = std::mem::take(queue);
+    let read = backup.read(move |catalog| {
+        let needs_consent = new_versions::needs_consent(&here, catalog)?;
+        taken.refresh(catalog, &here.stores().originals, &address, needs_consent)?;
+        Ok(taken)
     });
-    *waiting = looked.await?;
-    backup.connection().note(|status| {
-        (status.waiting, status.mean_bytes) = (Some(waiting.len()), waiting.mean_bytes());
-        (status.new_versions, status.new_version_bytes) = waiting.unasked();
+    *queue = read.await?;
+    backup.connection().update_status(|status| {
+        (status.waiting, status.mean_bytes) = (Some(queue.len()), queue.mean_bytes());
+        (status.new_versions, status.new_version_bytes) = queue.awaiting_consent();
     });
     Ok(())
 }
 
-/// Uploads the claimed originals, several at a time, and records each as soon as it is stored.
-async fn store(
+/// Uploads the claimed originals, several at a time, and records them every [`RECORD_EVERY`].
+///
+/// This stops early if the whole backup fails, if traffic is paused, or if the power policy forbids the transfer. The
+/// finished uploads are still recorded.
+async fn upload_claimed(
     backup: &Backup,
     files: &Arc<dyn PhotoFiles>,
-    waiting: &mut UploadQueue,
+    queue: &mut UploadQueue,
     store: &BackupStore,
-    claimed: Vec<Claimed>,
+    claimed: Vec<Upload>,
 ) -> Result<()> {
-    let _permit = backup.power().begin(transfer_to(store));
+    debug_assert!(
+        store.is_marked(),
+        "a folder without a marker has no name under which copies could be recorded"
+    );
+    let _permit = backup.power().begin(transfer_kind(store));
     let mut held = claimed.clone();
     let mut stored = Vec::new();
     let mut recorded = Instant::now();
     let mut renewal = tokio::time::interval_at(recorded + RENEW_EVERY, RENEW_EVERY);
-    let room = Arc::new(Semaphore::new((UPLOADS_AT_ONCE * SMALL_PER_LARGE) as usize));
+    let slots = Arc::new(Semaphore::new((UPLOADS_AT_ONCE * SMALL_PER_LARGE) as usize));
     let mut uploads = stream::iter(claimed)
-        .map(|one| {
-            // Each is a task, so that all cores hash and encrypt, and go on while others are recorded.
+        .map(|original| {
+            // Each upload is a task, so that all cores hash and encrypt, and so that uploads go on while others are
+            // recorded.
             let here = backup.clone();
             let files = files.clone();
             let store = store.clone();
-            let room = Arc::clone(&room);
+            let slots = Arc::clone(&slots);
             let upload = async move {
-                let _room = room.acquire_many(weight(one.size)).await;
-                upload(&here, &*files, &store, one).await
+                let _slots = slots.acquire_many(weight(original.size)).await;
+                upload(&here, &*files, &store, original).await
             };
             AbortOnDropHandle::new(backup.tasks().spawn(upload))
         })
         .buffer_unordered((UPLOADS_AT_ONCE * SMALL_PER_LARGE) as usize);
     let ended = loop {
-        let (one, put) = tokio::select! {
-            _ = renewal.tick(), if !waiting.is_failing => {
+        let (original, put) = tokio::select! {
+            _ = renewal.tick(), if !queue.is_failing => {
                 renew(backup, &held).await?;
                 continue;
             }
             () = backup.node().traffic().paused(), if !store.is_folder() => break Ok(()),
-            () = backup.power().forbids(transfer_to(store)) => break Ok(()),
+            () = backup.power().forbids(transfer_kind(store)) => break Ok(()),
             uploaded = uploads.next() => match uploaded {
                 Some(Ok(uploaded)) => uploaded,
                 Some(Err(ended)) if ended.is_panic() => resume_unwind(ended.into_panic()),
@@ -264,89 +282,102 @@ async fn store(
             },
         };
         match put {
-            Ok(()) => stored.push(one),
+            Ok(()) => stored.push(original),
             Err(error) if error.is_about_all() => break Err(store_error(error)),
-            Err(_) if is_file_away(backup, &one.id) => {
-                waiting.skip(one.id);
-                held.retain(|other| other.id != one.id);
+            Err(_) if is_file_away(backup, &original.id) => {
+                queue.skip(original.id);
+                held.retain(|other| other.id != original.id);
             }
             Err(error) => {
                 tracing::error!(%error, "an original was not stored in the bucket; it is tried again after a repair or a restart");
-                backup.connection().note(|status| status.failed += 1);
-                waiting.fail(one.id);
-                held.retain(|other| other.id != one.id);
+                backup
+                    .connection()
+                    .update_status(|status| status.failed += 1);
+                queue.fail(original.id);
+                held.retain(|other| other.id != original.id);
             }
         }
         if recorded.elapsed() >= RECORD_EVERY {
-            record(backup, waiting, store, &mut held, &mut stored).await?;
+            record(backup, queue, store, &mut held, &mut stored).await?;
             recorded = Instant::now();
         }
     };
     drop(uploads);
-    record(backup, waiting, store, &mut held, &mut stored).await?;
+    record(backup, queue, store, &mut held, &mut stored).await?;
     ended
 }
 
-/// Whether an original was left in place, and cannot be read there now. It may come back by itself.
+/// Whether an original is a file in place that cannot be read now. Its disk may come back, so that is no failure.
 fn is_file_away(backup: &Backup, id: &FileHash) -> bool {
     backup.stores().in_place.contains(id) && !backup.stores().originals.can_read(id)
 }
 
-/// Uploads an original. If the local file is damaged, it is downloaded again first.
+/// Uploads an original. If that fails because the local file is damaged, the file is repaired and uploaded again.
 async fn upload(
     backup: &Backup,
     files: &dyn PhotoFiles,
     store: &BackupStore,
-    one: Claimed,
-) -> (Claimed, Result<(), BackupStoreError>) {
-    let put = put(backup, store, &one).await;
+    original: Upload,
+) -> (Upload, Result<(), BackupStoreError>) {
+    let put = put(backup, store, &original).await;
     match put {
         Err(error) if !error.is_about_all() => {
-            match files.repair_if_damaged(one.id).await {
+            match files.repair_if_damaged(original.id).await {
                 Ok(true) => {
-                    let again = self::put(backup, store, &one).await;
-                    (one, again)
+                    let again = self::put(backup, store, &original).await;
+                    (original, again)
                 }
-                // The function that found the error has reported it.
-                Ok(false) | Err(_) => (one, Err(error)),
+                // The repair has reported its own error.
+                Ok(false) | Err(_) => (original, Err(error)),
             }
         }
-        put => (one, put),
+        put => (original, put),
     }
 }
 
-async fn put(backup: &Backup, store: &BackupStore, one: &Claimed) -> Result<(), BackupStoreError> {
-    let id = original_id(one.id, one.generation);
-    let opened = backup.stores().originals.open_range(&one.id, None).await;
+/// One attempt to upload an original, and its previews if the original is new in the backup.
+async fn put(
+    backup: &Backup,
+    store: &BackupStore,
+    original: &Upload,
+) -> Result<(), BackupStoreError> {
+    let id = original_id(original.id, original.generation);
+    let opened = backup
+        .stores()
+        .originals
+        .open_range(&original.id, None)
+        .await;
     let put = match opened {
-        Ok(original) => {
-            let mut bytes = original.stream.map_err(io::Error::other).boxed();
+        Ok(file) => {
+            let mut bytes = file.stream.map_err(io::Error::other).boxed();
             if !store.is_folder() {
                 bytes = backup.node().traffic().upload(bytes);
             }
-            store.put_original(id, one.size, bytes).await
+            store.put_original(id, original.size, bytes).await
         }
         Err(error) => {
+            // The backup may have the original already. The store then succeeds without the local file.
             let bytes = stream::iter([Err(io::Error::other(error))]);
-            store.put_original(id, one.size, bytes).await
+            store.put_original(id, original.size, bytes).await
         }
     };
     if put? == Put::New
-        && let Err(error) = previews::store(backup, store, one.id, id).await
+        && let Err(error) = previews::store(backup, store, original.id, id).await
     {
-        // They can be made from the original.
+        // Previews can be drawn from the original, so the upload has still succeeded.
         tracing::debug!(%error, "previews were not stored in the bucket");
     }
     Ok(())
 }
 
-/// Records stored originals together in the ledger, and marks their tasks as done.
+/// Records the originals in `stored` in the ledger, marks their tasks as done, and removes them from `stored`, from
+/// `held` and from the queue.
 async fn record(
     backup: &Backup,
-    waiting: &mut UploadQueue,
+    queue: &mut UploadQueue,
     store: &BackupStore,
-    held: &mut Vec<Claimed>,
-    stored: &mut Vec<Claimed>,
+    held: &mut Vec<Upload>,
+    stored: &mut Vec<Upload>,
 ) -> Result<()> {
     if stored.is_empty() {
         return Ok(());
@@ -354,30 +385,35 @@ async fn record(
     record_stored(
         backup,
         store,
-        stored.iter().map(|one| (one.generation, one.id)).collect(),
+        stored
+            .iter()
+            .map(|original| (original.generation, original.id))
+            .collect(),
     )
     .await?;
     let done = std::mem::take(stored);
-    let ids = BTreeSet::from_iter(done.iter().map(|one| one.id));
-    held.retain(|one| !ids.contains(&one.id));
+    let ids = BTreeSet::from_iter(done.iter().map(|original| original.id));
+    held.retain(|original| !ids.contains(&original.id));
     let count = done.len() as u64;
-    backup.connection().note(|status| status.stored += count);
-    let finished = done.into_iter().map(async |one| {
-        if let Some(token) = one.token {
-            claim::finish(backup, one.task, token).await?;
+    backup
+        .connection()
+        .update_status(|status| status.stored += count);
+    let finished = done.into_iter().map(async |original| {
+        if let Some(token) = original.token {
+            claim::finish(backup, original.task, token).await?;
         }
-        Ok::<_, LibraryError>(one.id)
+        Ok::<_, LibraryError>(original.id)
     });
     for id in join_all(finished).await {
-        waiting.forget(id?);
+        queue.forget(id?);
     }
     backup
         .connection()
-        .note(|status| status.waiting = Some(waiting.len()));
+        .update_status(|status| status.waiting = Some(queue.len()));
     Ok(())
 }
 
-/// Records that originals of these generations were verified in the backup.
+/// Records in the ledger that these originals, each with its generation, were verified in the backup.
 pub(crate) async fn record_stored(
     backup: &Backup,
     store: &BackupStore,
@@ -386,17 +422,17 @@ pub(crate) async fn record_stored(
     if stored.is_empty() {
         return Ok(());
     }
-    // A restore brings back only the originals whose records it finds.
+    // The photos' records must reach the backup first, see the module's header.
     bundles::flush(backup, store).await?;
     stored.sort_unstable();
-    for lot in stored
-        .chunk_by(|one, other| one.0 == other.0)
-        .flat_map(|lot| lot.chunks(PHOTOS_PER_PAYLOAD))
+    for batch in stored
+        .chunk_by(|left, right| left.0 == right.0)
+        .flat_map(|batch| batch.chunks(PHOTOS_PER_PAYLOAD))
     {
         let edit = LibraryEdit::Stored {
             backup: store.to_string(),
-            originals: lot.iter().map(|(_, id)| *id).collect(),
-            generation: lot[0].0,
+            originals: batch.iter().map(|(_, id)| *id).collect(),
+            generation: batch[0].0,
             verified_ms: now_ms(),
         };
         send(backup, vec![edit.encode()]).await?;

@@ -1,4 +1,8 @@
-//! Notes when the backup is seen. Its copies count only for some time after that.
+//! Keeps track of when the backup was last seen. A disk in a drawer can die unnoticed, so its copies make a photo safe
+//! only for 90 days after that (`core/copies`).
+//!
+//! This device saves the time in `backup.json`. Other devices may never see the disk, so they learn it from the ledger,
+//! when an original is recorded as verified there.
 
 use std::time::Duration;
 
@@ -13,16 +17,19 @@ use kinfolio_environment::now_ms;
 
 use crate::{Backup, original_check, storing};
 
-/// Enough for a disk to spin up. A NAS that is off may never answer.
+/// How long the backup may take to answer. That is enough for a disk to spin up, while a NAS that is off may never
+/// answer.
 const ANSWER_TIME: Duration = Duration::from_secs(15);
 
 /// The pause between two rounds. Most of them ask nothing of the backup.
 const PAUSE: Duration = Duration::from_secs(600);
 
-/// How old this device's own note may become, and how old the ledger's newest record of a disk.
-const NOTE_AGE_MS: u64 = 6 * 3_600_000;
+/// The backup is probed again when the saved time is this old.
+const SEEN_AGE_MS: u64 = 6 * 3_600_000;
+/// An original is verified again when the ledger's newest record of a disk is this old.
 const RECORD_AGE_MS: u64 = 30 * 86_400_000;
 
+/// The worker that notes regularly that the backup is still there.
 pub(crate) struct Watching;
 
 impl Worker<Backup> for Watching {
@@ -35,22 +42,22 @@ impl Worker<Backup> for Watching {
         let Some(name) = backup.connection().name() else {
             return Ok(Next::Change);
         };
-        let noted = backup.connection().local().get().seen.get(&name).copied();
-        if noted.is_none_or(|ms| now_ms().abs_diff(ms) >= NOTE_AGE_MS) {
-            look(backup).await;
+        let seen_ms = backup.connection().local().get().seen.get(&name).copied();
+        if seen_ms.is_none_or(|ms| now_ms().abs_diff(ms) >= SEEN_AGE_MS) {
+            probe(backup).await;
         }
-        tell_other_devices(backup, &name).await?;
+        renew_record(backup, &name).await?;
         Ok(Next::Within(PAUSE))
     }
 }
 
-/// Finds out what is at the backup's address now, and notes the time if it is the backup.
-pub(crate) async fn look(backup: &Backup) -> Presence {
+/// Finds out what is at the backup's address now, and saves the time if it is the backup.
+pub(crate) async fn probe(backup: &Backup) -> Presence {
     let found = tokio::time::timeout(ANSWER_TIME, presence(backup)).await;
     let found = found.unwrap_or(Presence::Away);
     if let Presence::Connected(name) = &found {
         let local = backup.connection().local();
-        if let Err(error) = local.change(|local| local.seen.extend([(name.clone(), now_ms())])) {
+        if let Err(error) = local.update(|local| local.seen.extend([(name.clone(), now_ms())])) {
             tracing::warn!(%error, "cannot save when the backup was seen");
         }
     }
@@ -78,7 +85,8 @@ async fn presence(backup: &Backup) -> Presence {
     }
 }
 
-/// Opening a folder has read its marker, but a cloud stays open whatever happens to it.
+/// Asks an open store whether it still holds data. A cloud stays open whatever happens to its files, so being open
+/// proves nothing.
 async fn presence_of(store: &BackupStore) -> Presence {
     match store.contents().await {
         // A folder with other files than this device has stored there gets no marker.
@@ -93,9 +101,9 @@ async fn presence_of(store: &BackupStore) -> Presence {
     }
 }
 
-/// Devices that never see a disk know only its records. So if nothing was stored on it for a month, one of its
-/// originals is verified and recorded again.
-async fn tell_other_devices(backup: &Backup, name: &str) -> Result<()> {
+/// Verifies one original on the disk `name` and records it again, if nothing was recorded there for [`RECORD_AGE_MS`].
+/// Devices that never see the disk then know that it still works.
+async fn renew_record(backup: &Backup, name: &str) -> Result<()> {
     let disk = {
         let counts = backup.copies().counts.borrow();
         counts.as_ref().and_then(|all| all.disks.get(name).copied())
@@ -114,6 +122,7 @@ async fn tell_other_devices(backup: &Backup, name: &str) -> Result<()> {
         return Ok(());
     };
     let holder = original_check::holds_now(backup, id, photo.size, verified_ms).await?;
+    // Another disk may have been connected in the meantime.
     if holder.as_deref() == Some(name) && store.to_string() == name {
         storing::record_stored(backup, &store, vec![(generation, id)]).await?;
     }

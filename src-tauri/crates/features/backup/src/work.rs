@@ -1,37 +1,48 @@
-//! The kinds of work with the backup, in the order in which their problems are reported.
+//! The keys under which the connection keeps the backup's problems. Each kind of work sets and clears its own problem,
+//! so a successful upload does not hide that purging fails.
 
-/// The kinds of work with the backup. Each has its own problems.
+/// A kind of work with the backup, or another source of a problem. The status shows only one problem: that of the first
+/// variant that has one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Work {
-    /// Not a kind of work: a restore would leave out this device's history. Reported before everything else.
+    /// A restore would leave out this device's history.
     LeftOut,
-    /// Whether the backup can be reached.
+    /// Reading other branches, which also shows whether the backup can be reached.
     Reach,
+    /// Uploading originals. An invalid address is reported here too.
     Originals,
-    /// Originals that the household has stored there are missing.
-    Lost,
-    /// Its provider has archived originals.
+    /// Originals that the ledger lists in the backup are missing there.
+    OriginalsLost,
+    /// The provider has archived originals.
     Archived,
-    /// Whether everything is still there.
+    /// Checking that all originals are still there.
     Check,
+    /// Deleting purged originals.
     Purge,
+    /// Storing blocks.
     Ledger,
-    Loss,
+    /// Segments that were in the backup are gone.
+    SegmentsLost,
+    /// Testing and repairing what a restore needs.
     Rehearsal,
+    /// The backup's vote.
     Vote,
+    /// Downloading blocks.
     NewBlocks,
+    /// Exchanging pending edits.
     Bundles,
-    /// It has pending edits that cannot be taken.
+    /// The backup has pending edits that cannot be taken.
     UnusedBundles,
     /// Originals are only in an earlier backup.
     Moving,
+    /// Storing checkpoints.
     Checkpoints,
-    /// Not a kind of work: another branch of the ledger is in use.
+    /// Another branch of the ledger is in use, or has forged changes.
     Diverged,
-    /// Whether its encryption matches the household's setting. Stays until the setting changes.
+    /// The backup's encryption differs from the household's setting. This stays until the setting changes.
     Setting,
-    /// This device's credentials end soon.
+    /// This device's credentials expire soon.
     Expiry,
-    /// Whether this device may delete there. Everything is stored even if it may not.
+    /// The backup refuses deletions. Everything is stored all the same.
     Delete,
 }

@@ -1,10 +1,12 @@
-//! Where the parts of an adopted batch go that wait for a person.
+//! The ids of *second copies*, which record the parts of an adopted batch that wait for a person.
 //!
-//! A copy has as many edits as its batch, so the records of what waits are a second copy. Its id follows from that of
-//! the first one, so the ledger takes it once, whichever devices adopt the batch.
+//! For example, a batch on another branch tags a photo and unhides it. The tag is adopted at once, but the gate holds
+//! back the unhiding. A copy must have as many edits as its batch, so the record of the held change goes into a second
+//! copy. The id of the second copy is computed from that of the first. The ledger therefore takes it once, even if two
+//! PCs adopt the batch.
 //!
-//! Version 0.4 kept these parts in the file `held-changes` until a person accepted them, and only marked in the ledger
-//! that a batch was divided.
+//! Version 0.4 kept these parts in the file `held-changes` until a person accepted them, and only put a *mark* into the
+//! ledger to say that a batch was divided. [`migrate`] moves that file into the ledger.
 
 use std::path::Path;
 
@@ -16,31 +18,39 @@ use kinfolio_core::gate::Gate;
 use kinfolio_node::{Batch, DeviceId, EditId, EditRange, Height, Node, Summary};
 use serde::{Deserialize, Serialize};
 
-/// The low bits of the number of an edit in a second copy are its position there.
+/// So many low bits of a sequence number in a second copy are the position of the edit in that copy.
 const POSITION_BITS: u32 = 32;
 
-/// The id of the second copy of the edits that begin with `first`. It can have more edits than they are, so its numbers
-/// are far from those of the next one.
-pub(super) fn second(first: EditId) -> EditId {
+/// The id of the second copy of the batch that begins with `first`. A second copy can have more edits than its batch,
+/// so the shift keeps its sequence numbers far from those of the next second copy.
+pub(super) fn second_copy_id(first: EditId) -> EditId {
     let seq = first.seq.saturating_add(1) << POSITION_BITS;
-    EditId { seq, ..twin(first) }
+    EditId {
+        seq,
+        ..mirror(first)
+    }
 }
 
-/// The same edit in an incarnation of its own. Version 0.4 has used this id for a second copy.
-pub(super) fn twin(mut first: EditId) -> EditId {
+/// The same edit id in an incarnation of its own. Mirroring twice gives the original id. Version 0.4 used the mirrored
+/// id for a second copy.
+pub(super) fn mirror(mut first: EditId) -> EditId {
     first.incarnation.nonce = !first.incarnation.nonce;
     first
 }
 
-/// The first copy, if `first` begins a second one of either version. Otherwise the second copy by version 0.4.
+/// The id of the first copy, if `first` begins a second copy by any version. Otherwise the id that version 0.4 would
+/// give the second copy.
 pub(super) fn counterpart(first: EditId) -> EditId {
     let seq = (first.seq >> POSITION_BITS)
         .checked_sub(1)
         .unwrap_or(first.seq);
-    EditId { seq, ..twin(first) }
+    EditId {
+        seq,
+        ..mirror(first)
+    }
 }
 
-/// The ids with which version 0.4 has marked that it divided these edits.
+/// The two ids with which version 0.4 could mark that it had divided the batch that begins with `first`.
 pub(super) fn marks(first: EditId) -> [EditId; 2] {
     [1, 2].map(|extent| {
         let mut mark = first;
@@ -49,19 +59,19 @@ pub(super) fn marks(first: EditId) -> [EditId; 2] {
     })
 }
 
-/// Whether a batch is such a mark.
+/// Whether a batch is one of the [`marks`] of an edit that it has seen.
 pub(super) fn is_mark(batch: &Summary) -> bool {
     let mut seen = batch.seen.iter();
     seen.any(|edit| marks(*edit).contains(&batch.range.first()))
 }
 
-/// What waits of one batch in `held-changes`. The format is postcard, so all fields have to stay.
+/// The waiting part of one batch in the file `held-changes`. The format is postcard, so unused fields must stay.
 #[derive(Serialize, Deserialize)]
-struct Older {
+struct LegacyHeldBatch {
     device: DeviceId,
     name: String,
     is_asked: bool,
-    /// Whether it only takes back what waits before it.
+    /// Whether the edits only take back earlier edits that wait.
     is_retraction: bool,
     extent: u8,
     range: Vec<u8>,
@@ -70,23 +80,25 @@ struct Older {
     payloads: Vec<Vec<u8>>,
 }
 
-/// Moves what waits in `held-changes` into the ledger. Returns whether there was anything.
+/// Moves the changes in the file `held-changes` into the ledger, where they keep waiting, and deletes the file. Returns
+/// whether there were any.
 pub async fn migrate(root: &Path, node: &Node, gate: &Gate) -> Result<bool> {
-    let file = StateFile::<Vec<Older>>::binary(root.join("held-changes"));
+    let file = StateFile::<Vec<LegacyHeldBatch>>::binary(root.join("held-changes"));
     let mut copies = Vec::new();
-    for older in file.read_if_intact()?.unwrap_or_default() {
-        let first = |range: &Vec<u8>| Some(EditRange::from_bytes(range)?.first());
-        let payloads = Vec::from_iter(older.payloads.into_iter().map(Bytes::from));
-        // This undo was applied already. Applying it again only discards what waits of its action.
-        let is_undo = |one: &Bytes| matches!(LibraryEdit::decode(one), Ok(LibraryEdit::Undo(_)));
-        let payloads = if older.is_retraction && payloads.iter().any(is_undo) {
+    for legacy in file.read_if_intact()?.unwrap_or_default() {
+        let first_edit = |range: &Vec<u8>| Some(EditRange::from_bytes(range)?.first());
+        let payloads = Vec::from_iter(legacy.payloads.into_iter().map(Bytes::from));
+        // An undo was applied already. Applying it again only discards the waiting part of the action that it undoes.
+        let is_undo =
+            |payload: &Bytes| matches!(LibraryEdit::decode(payload), Ok(LibraryEdit::Undo(_)));
+        let payloads = if legacy.is_retraction && payloads.iter().any(is_undo) {
             payloads
         } else {
             gate.hold_all(payloads)
         };
-        let seen = older.seen.iter().filter_map(first).collect();
-        let copy = |id| Batch::unsigned_copy(id, older.base, seen, payloads);
-        copies.extend(first(&older.range).map(copy));
+        let seen = legacy.seen.iter().filter_map(first_edit).collect();
+        let copy = |id| Batch::unsigned_copy(id, legacy.base, seen, payloads);
+        copies.extend(first_edit(&legacy.range).map(copy));
     }
     let has_any = !copies.is_empty();
     if has_any {

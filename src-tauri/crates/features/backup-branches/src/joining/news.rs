@@ -1,38 +1,44 @@
-//! What people are told about other branches. The two sides have no other way to learn about each other.
+//! The texts that tell people about other branches: that a second ledger is in use, that changes are forged, or that
+//! blocks are lost. Devices on different branches meet only in the backup, so without these texts a family would not
+//! notice that two PCs have drifted apart.
 
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_messages::{Message, Trouble};
 use kinfolio_node::{Node, Status};
 
-use super::lines::Line;
-use super::reading::{Gap, Others};
-use crate::{Part, messages};
+use super::reading::{Gap, OtherBranches};
+use super::stored_branches::StoredBranch;
+use crate::{BranchRange, messages};
 
-/// The time of the last work on another branch that may still be in use, and a message about it. Either a device
-/// started that branch, or the devices that a restored one left behind continue theirs.
-pub fn of_use(
-    others: &Others,
+/// The time of the latest work on another branch that may still be in use, and a text about that branch.
+///
+/// Either another device has started the branch, or this chain has left the branch through a restore and the earlier
+/// devices continue it.
+pub fn about_active_branch(
+    others: &OtherBranches,
     node: &Node,
-    own: &[Part],
-    lines: &[Line],
+    own: &[BranchRange],
+    branches: &[StoredBranch],
 ) -> Result<Option<(i64, String)>> {
     let mut news = Vec::new();
-    for line in lines {
-        let cursor = others.cursors.get(&line.part.line);
-        let Some((time_ms, height, writer)) = cursor.and_then(|cursor| cursor.last) else {
+    for branch in branches {
+        let cursor = others.cursors.get(&branch.id());
+        let Some((time_ms, height, writer)) = cursor.and_then(|cursor| cursor.last_work) else {
             continue;
         };
         let status = node.status();
-        let who = match own.iter().position(|part| part.line == line.part.line) {
+        let who = match own.iter().position(|range| range.branch == branch.id()) {
+            // This chain has left the branch. Work there is news only if it is later than a restore that left it.
             Some(index) => {
-                let all = others.lines(node, own);
+                let all = others.stored_branches(node, own);
                 let next = own.get(index + 1);
                 let next = all
                     .iter()
-                    .find(|one| Some(one.part.line) == next.map(|it| it.line));
-                let begun = node.block(line.shared + 1).map_err(LibraryError::Node)?;
-                let is_later = begun.is_some_and(|one| one.header().timestamp_ms < time_ms);
-                if !is_later || !next.is_some_and(Line::is_restored) {
+                    .find(|stored| Some(stored.id()) == next.map(|range| range.branch));
+                let first_after_fork = node.block(branch.shared + 1).map_err(LibraryError::Node)?;
+                let is_later =
+                    first_after_fork.is_some_and(|block| block.header().timestamp_ms < time_ms);
+                if !is_later || !next.is_some_and(StoredBranch::is_restored) {
                     continue;
                 }
                 format!(
@@ -40,21 +46,22 @@ pub fn of_use(
                     others.findings.name(writer)
                 )
             }
-            None => match &line.entry {
-                // One that leaves an earlier branch was there before this device was restored.
+            None => match &branch.entry {
+                // This restored device has made no change yet, and another device has continued its branch. An epoch
+                // that starts from an earlier branch was there before the restore.
                 Some(entry)
                     if node.is_restored()
-                        && own.last().is_some_and(|own| own.line == line.before) =>
+                        && own.last().is_some_and(|own| own.branch == branch.parent) =>
                 {
-                    news.push((time_ms, gone_on(&entry.name)));
+                    news.push((time_ms, continued_elsewhere(&entry.name)));
                     continue;
                 }
-                Some(entry) if !line.has_ended(&others.entries) => format!("“{}”", entry.name),
+                Some(entry) if !branch.has_ended(&others.entries) => format!("“{}”", entry.name),
                 _ => continue,
             },
         };
-        let fork = line.shared;
-        let what_to_do = what_to_do(line, &status);
+        let fork = branch.shared;
+        let what_to_do = what_to_do(branch, &status);
         news.push((time_ms, format!(
             "this household has two ledgers: {who} continues separately from this device, from block {fork} to block \
             {height} so far. Its photos and its changes to photos arrive here through the backup, but its links, \
@@ -64,9 +71,10 @@ pub fn of_use(
     Ok(news.into_iter().max())
 }
 
-fn what_to_do(line: &Line, here: &Status) -> String {
-    let by = line.entry.as_ref().map(|entry| &entry.device);
-    let mut members = here.members.iter().map(|one| one.id.to_string());
+/// Advice on how to get back to one ledger. This device can follow the branch only if a member has recorded it.
+fn what_to_do(branch: &StoredBranch, status: &Status) -> String {
+    let by = branch.entry.as_ref().map(|entry| &entry.device);
+    let mut members = status.members.iter().map(|member| member.id.to_string());
     match members.find(|member| Some(member) == by) {
         Some(by) => format!("To follow it from this device, run `kinfolio devices follow {by}`"),
         None => "If both PCs stay in use, wait until one has all photos. Then run `kinfolio invite` there, and \
@@ -76,13 +84,14 @@ fn what_to_do(line: &Line, here: &Status) -> String {
 }
 
 /// A message about changes that no device of the household has signed, if there are any.
-pub fn of_forgery(others: &Others) -> Option<String> {
-    others.gaps.iter().find_map(|((line, number), gap)| {
-        matches!(gap, Gap::Forged(_)).then(|| gap.in_words(line, *number).to_string())
+pub fn about_forgery(others: &OtherBranches) -> Option<String> {
+    others.gaps.iter().find_map(|((branch, number), gap)| {
+        matches!(gap, Gap::Forged(_)).then(|| gap.describe(branch, *number).to_string())
     })
 }
 
-/// A text of [`of_use`] or [`of_forgery`] for the status. Devices have only that text on their disks.
+/// Turns a text of [`about_active_branch`] or [`about_forgery`] into a problem for the status. A device saves only the
+/// English text, so the message is parsed from it.
 pub fn as_trouble(text: String) -> Trouble {
     match messages::FORGED.parse(&text, &[messages::BRANCH_SEGMENT, messages::SEGMENT]) {
         Some(forgery) => forgery.into(),
@@ -91,13 +100,13 @@ pub fn as_trouble(text: String) -> Trouble {
 }
 
 impl Gap {
-    /// Says what is left out, for the segment with this number on the branch with this name.
-    pub fn in_words(self, line: &str, number: u64) -> Message {
-        let segment = match line {
+    /// Says which blocks are left out, for the segment `number` of the branch with the name `branch`.
+    pub fn describe(self, branch: &str, number: u64) -> Message {
+        let segment = match branch {
             "-" => messages::SEGMENT.with("number", number),
-            line => messages::BRANCH_SEGMENT
+            branch => messages::BRANCH_SEGMENT
                 .with("number", number)
-                .with("branch", line),
+                .with("branch", branch),
         };
         let message = match self {
             Self::Lost(first, Some(last)) if first == last => {
@@ -113,8 +122,8 @@ impl Gap {
     }
 }
 
-/// Why a restored device refuses changes after another device has continued the household.
-pub fn gone_on(other: &str) -> String {
+/// Why a restored device refuses changes after the device with the name `other` has continued the household.
+pub fn continued_elsewhere(other: &str) -> String {
     format!(
         "nothing can be changed here, because the household already continues on another device, “{other}”, and there \
         would be two ledgers. To use this PC with it, run `kinfolio invite` there and `kinfolio join` here, in an \
@@ -129,19 +138,22 @@ mod tests {
     #[test]
     fn a_stored_forgery_is_told_apart_from_a_second_ledger() {
         for branch in ["-", "ab12"] {
-            let forgery = Gap::Forged(7).in_words(branch, 2);
+            let forgery = Gap::Forged(7).describe(branch, 2);
             let read = as_trouble(forgery.to_string()).message.unwrap();
             assert_eq!(read.to_string(), forgery.to_string());
             assert_eq!(read.parts().next(), forgery.parts().next());
         }
-        assert_eq!(as_trouble(gone_on("Spare")).code, Some("two_ledgers"));
+        assert_eq!(
+            as_trouble(continued_elsewhere("Spare")).code,
+            Some("two_ledgers")
+        );
     }
 
     /// A restore marks a gap as answered with the hash of this text.
     #[test]
     fn the_text_of_a_gap_stays() {
         assert_eq!(
-            Gap::Lost(4, Some(6)).in_words("ab12", 2).to_string(),
+            Gap::Lost(4, Some(6)).describe("ab12", 2).to_string(),
             "segment 2 of branch ab12 of the ledger in the backup is missing or damaged, so the changes in blocks 4 \
             to 6 are left out"
         );

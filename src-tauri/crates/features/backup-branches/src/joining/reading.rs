@@ -1,4 +1,8 @@
-//! Reads the segments and bundles of other branches, past any gap, and hands their batches to the adopter.
+//! Reads the segments and bundles of other branches, and hands each batch to the [`Adopter`]. A restore does this once,
+//! and a running device does it again whenever another branch has grown.
+//!
+//! Reading continues behind a missing or damaged segment, and notes a [`Gap`]. One bad file then costs only the edits
+//! in that file, and not all photos that were imported later.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,37 +15,39 @@ use kinfolio_node::{
     Signed,
 };
 
-use super::adopting::{Adopter, BatchPosition, Findings, Past};
-use super::lines::{self, Line};
-use crate::segments::{self, following, intact};
+use super::adopting::{Adopter, BatchPosition, BranchHistory, Findings};
+use super::stored_branches::{self, StoredBranch};
+use crate::segments::{self, intact_copies, next_existing};
 use crate::store_error;
-use crate::{Entries, Part, confirmed};
+use crate::{BranchRange, Entries, confirmed};
 
-/// Blocks of the own chain that are read at a time.
+/// So many blocks of this device's chain are read at a time.
 const BLOCKS_AT_ONCE: usize = 256;
 
-/// What was read of the other branches of one backup.
+/// The progress of reading the other branches in one backup, and what was found there. It is kept in memory only.
 #[derive(Default)]
-pub struct Others {
-    /// The backup and the own branches that this is about.
-    pub of: String,
+pub struct OtherBranches {
+    /// Identifies the backup, this device's branches and the keys for which the progress is valid. The caller sets it.
+    pub key: String,
     /// The entries that list the branches.
     pub entries: Entries,
-    /// What was found on them.
+    /// What was found on the branches.
     pub findings: Findings,
-    /// The next block of the own chain from which signers are learned.
-    followed: Height,
+    /// The next block of this device's chain from which signers are learned.
+    next_own_height: Height,
+    /// How far each branch was read, by its id.
     pub(super) cursors: BTreeMap<Option<EpochId>, Cursor>,
     /// The bundles that were read.
-    pub examined: BTreeSet<EditRange>,
-    /// For each branch and segment: what cannot be used there.
+    pub examined_bundles: BTreeSet<EditRange>,
+    /// What cannot be used, by the name of the branch and the number of the segment.
     pub gaps: BTreeMap<(String, u64), Gap>,
 }
 
 /// Why a part of a branch cannot be used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Gap {
-    /// These blocks are in no intact segment. Without an end, the branch's last segment is damaged.
+    /// The first and the last block that are in no intact segment. There is no last block if the end of the branch is
+    /// damaged.
     Lost(Height, Option<Height>),
     /// No device of the household signed a change in this block.
     Forged(Height),
@@ -50,244 +56,265 @@ pub enum Gap {
 /// How far a branch was read.
 #[derive(Default)]
 pub(super) struct Cursor {
-    /// The next segment, and the first block that is needed from it.
-    pub(super) number: u64,
-    next: Height,
+    /// The number of the next segment.
+    pub(super) next_segment: u64,
+    /// The first block that was not read yet.
+    next_height: Height,
+    /// Whether blocks are lost on the branch, or on its parent.
     has_gap: bool,
-    past: Past,
-    /// The time, the height and the writer of its last work.
-    pub(super) last: Option<(i64, Height, DeviceId)>,
+    history: BranchHistory,
+    /// The time in Unix milliseconds, the height and the device of the latest work on the branch.
+    pub(super) last_work: Option<(i64, Height, DeviceId)>,
 }
 
-/// The own chain.
-pub struct Own<'a> {
-    /// Its parts in the backup. It has none if the restore founded it.
-    pub parts: &'a [Part],
-    /// During a restore: the history that it would be if the backup had no gap.
-    pub restored: Option<&'a [Part]>,
+/// The chain into which batches are adopted.
+pub struct OwnChain<'a> {
+    /// The ranges of the chain in the backup. Empty if a restore has founded a new household.
+    pub ranges: &'a [BranchRange],
+    /// During a restore: the ranges that the chain would have if the backup had no gap.
+    pub restored: Option<&'a [BranchRange]>,
 }
 
-impl Others {
-    /// Forgets all that depends on who is trusted.
-    pub fn begin_again(&mut self) {
+impl OtherBranches {
+    /// Forgets everything but the key and the entries, so that all branches are read and judged again. That is needed
+    /// when it changes who is trusted, and after an error.
+    pub fn reset_progress(&mut self) {
         *self = Self {
-            of: std::mem::take(&mut self.of),
+            key: std::mem::take(&mut self.key),
             entries: std::mem::take(&mut self.entries),
             ..Self::default()
         };
     }
 
-    /// All branches, seen from a chain with the parts `own`.
-    pub fn lines(&self, node: &Node, own: &[Part]) -> Vec<Line> {
+    /// All branches in the entries, seen from a chain with the ranges `own`.
+    pub fn stored_branches(&self, node: &Node, own: &[BranchRange]) -> Vec<StoredBranch> {
         let first = EpochId(node.status().household_id.0);
-        lines::all(&self.entries, first, own, node.tip().height)
+        stored_branches::list(&self.entries, first, own, node.tip().height)
     }
 
-    /// The number of segments of each branch, and the height after its last block.
+    /// For each branch that was read: its id, the number of its segments, and the height after its last block.
     pub fn ends(&self) -> impl Iterator<Item = (Option<EpochId>, u64, Height)> {
         let cursors = self.cursors.iter();
-        cursors.map(|(line, cursor)| (*line, cursor.number, cursor.next))
+        cursors.map(|(branch, cursor)| (*branch, cursor.next_segment, cursor.next_height))
     }
 
     /// Adopts the blocks of all branches, for a restore.
-    pub async fn join_all(
+    pub async fn adopt_all(
         &mut self,
         adopter: &mut Adopter<'_>,
         store: &BackupStore,
-        own: &Own<'_>,
+        own: &OwnChain<'_>,
     ) -> Result<()> {
-        let lines = self.lines(adopter.node, own.parts);
-        self.join(adopter, store, own, &lines).await
+        let branches = self.stored_branches(adopter.node, own.ranges);
+        self.adopt_branches(adopter, store, own, &branches).await
     }
 
-    /// Adopts the new blocks of these branches.
-    pub async fn join(
+    /// Adopts the blocks of `branches` that were not read yet. A parent must come before its children.
+    pub async fn adopt_branches(
         &mut self,
         adopter: &mut Adopter<'_>,
         store: &BackupStore,
-        own: &Own<'_>,
-        lines: &[Line],
+        own: &OwnChain<'_>,
+        branches: &[StoredBranch],
     ) -> Result<()> {
-        adopter.confirmed = confirmed::directly(store, &self.entries.all);
+        adopter.confirmed = confirmed::directly(store, &self.entries.epochs);
+        // This device's own chain says who the members are, and so whose signatures count.
         loop {
-            let blocks = block_in_place(|| adopter.node.blocks(self.followed, BLOCKS_AT_ONCE));
+            let blocks =
+                block_in_place(|| adopter.node.blocks(self.next_own_height, BLOCKS_AT_ONCE));
             let blocks = blocks.map_err(LibraryError::Node)?;
             let Some(last) = blocks.last() else { break };
-            self.followed = last.height() + 1;
+            self.next_own_height = last.height() + 1;
             let signers = &mut self.findings.signers;
             blocks.iter().for_each(|block| signers.follow(block));
         }
-        for line in lines {
-            self.findings.signers.add_epoch(line.epoch);
-            let known = self.cursors.remove(&line.part.line);
+        for branch in branches {
+            self.findings.signers.add_epoch(branch.epoch);
+            let known = self.cursors.remove(&branch.id());
+            // Searching behind missing segments costs requests, so only the first read of a branch does it.
             let is_thorough = known.is_none();
             let mut cursor = match known {
                 Some(cursor) => cursor,
-                None => self.begin(store, line).await?,
+                None => self.first_cursor(store, branch).await?,
             };
-            self.read(adopter, (store, own), line, &mut cursor, is_thorough)
+            self.read_branch(adopter, (store, own), branch, &mut cursor, is_thorough)
                 .await?;
-            self.cursors.insert(line.part.line, cursor);
-            adopter.store().await?;
+            self.cursors.insert(branch.id(), cursor);
+            adopter.write_copies().await?;
         }
         Ok(())
     }
 
-    async fn begin(&self, store: &BackupStore, line: &Line) -> Result<Cursor> {
-        let next = line.first_other.unwrap_or(line.shared + 1);
-        let before = self.cursors.get(&line.before);
-        let before = before.filter(|_| line.part.line.is_some());
+    /// A cursor at the first block of `branch` that this device's chain lacks.
+    async fn first_cursor(&self, store: &BackupStore, branch: &StoredBranch) -> Result<Cursor> {
+        let next = branch.first_foreign.unwrap_or(branch.shared + 1);
+        let parent = self.cursors.get(&branch.parent);
+        let parent = parent.filter(|_| branch.id().is_some());
         Ok(Cursor {
-            number: if next > line.part.from {
-                segments::last_where(store, &line.part, |first| first.height() <= next).await?
+            next_segment: if next > branch.range.from {
+                segments::last_where(store, &branch.range, |first| first.height() <= next).await?
             } else {
                 0
             },
-            next,
-            has_gap: before.is_some_and(|before| before.has_gap),
-            past: before.map_or_else(Past::default, |one| one.past.below(line.part.from)),
-            last: None,
+            next_height: next,
+            has_gap: parent.is_some_and(|parent| parent.has_gap),
+            history: parent.map_or_else(BranchHistory::default, |parent| {
+                parent.history.below(branch.range.from)
+            }),
+            last_work: None,
         })
     }
 
-    /// A thorough reader also looks behind a missing segment.
-    async fn read(
+    /// Reads a branch from `cursor` to its end, and notes the gaps. With `is_thorough`, a missing segment is not taken
+    /// for the end until its spare and later segments were looked for.
+    async fn read_branch(
         &mut self,
         adopter: &mut Adopter<'_>,
-        (store, own): (&BackupStore, &Own<'_>),
-        line: &Line,
+        (store, own): (&BackupStore, &OwnChain<'_>),
+        branch: &StoredBranch,
         cursor: &mut Cursor,
         is_thorough: bool,
     ) -> Result<()> {
         let household = adopter.node.status().household_id;
-        // The first segment since the last intact one.
-        let mut bad = None;
+        // The first unusable segment since the last intact segment. A gap is reported under its number.
+        let mut gap_start = None;
         loop {
-            let Some(mut excerpts) = intact(store, &line.part, cursor.number, is_thorough).await?
+            let Some(mut excerpts) =
+                intact_copies(store, &branch.range, cursor.next_segment, is_thorough).await?
             else {
                 let later = if is_thorough {
-                    following(store, &line.part, cursor.number).await?
+                    next_existing(store, &branch.range, cursor.next_segment).await?
                 } else {
                     None
                 };
                 let Some(later) = later else { break };
-                bad = bad.or(Some(cursor.number));
-                cursor.number = later;
+                gap_start = gap_start.or(Some(cursor.next_segment));
+                cursor.next_segment = later;
                 continue;
             };
-            excerpts.retain(|one| own.parts.is_empty() || one.household() == household);
-            let first_bad = *bad.get_or_insert(cursor.number);
+            excerpts.retain(|excerpt| own.ranges.is_empty() || excerpt.household() == household);
+            let gap_segment = *gap_start.get_or_insert(cursor.next_segment);
             for excerpt in excerpts {
                 let first = excerpt.blocks().first().map_or(0, |first| first.height());
-                if first > cursor.next {
-                    let gap = Gap::Lost(cursor.next, Some(first - 1));
-                    self.gaps.insert((line.part.name(), first_bad), gap);
+                if first > cursor.next_height {
+                    let gap = Gap::Lost(cursor.next_height, Some(first - 1));
+                    self.gaps.insert((branch.range.name(), gap_segment), gap);
                     cursor.has_gap = true;
                 }
-                self.take(adopter, (store, own), line, cursor, &excerpt)
+                self.adopt_segment(adopter, (store, own), branch, cursor, &excerpt)
                     .await?;
-                bad = None;
+                gap_start = None;
             }
-            cursor.number += 1;
-            adopter.store_some().await?;
+            cursor.next_segment += 1;
+            adopter.write_copies_if_many().await?;
         }
-        if let Some(number) = bad {
-            let gap = Gap::Lost(cursor.next, None);
-            self.gaps.insert((line.part.name(), number), gap);
+        if let Some(number) = gap_start {
+            let gap = Gap::Lost(cursor.next_height, None);
+            self.gaps.insert((branch.range.name(), number), gap);
             cursor.has_gap = true;
         }
         Ok(())
     }
 
-    async fn take(
+    /// Hands the unread blocks of one segment to the adopter.
+    async fn adopt_segment(
         &mut self,
         adopter: &mut Adopter<'_>,
-        (store, own): (&BackupStore, &Own<'_>),
-        line: &Line,
+        (store, own): (&BackupStore, &OwnChain<'_>),
+        branch: &StoredBranch,
         cursor: &mut Cursor,
         excerpt: &Excerpt,
     ) -> Result<()> {
         let blocks = excerpt.blocks().iter().map(|block| &**block);
-        let blocks: Vec<&Block> = blocks.filter(|one| one.height() >= cursor.next).collect();
-        let batches: Vec<&Batch> = blocks.iter().flat_map(|one| one.batches()).collect();
-        let mut known = adopter.knows(&batches).await?.into_iter();
+        let blocks: Vec<&Block> = blocks
+            .filter(|block| block.height() >= cursor.next_height)
+            .collect();
+        let batches: Vec<&Batch> = blocks.iter().flat_map(|block| block.batches()).collect();
+        let mut coverage = adopter.coverage(&batches).await?.into_iter();
         let restored = own.restored.unwrap_or_default().iter();
-        let restored = restored.copied().find(|one| one.line == line.part.line);
+        let restored = restored.copied().find(|range| range.branch == branch.id());
         for block in blocks {
             let height = block.height();
             let header = block.header();
-            let place = BatchPosition {
-                source: line.part.name(),
-                shared: line.shared,
+            let position = BatchPosition {
+                source: branch.range.name(),
+                shared: branch.shared,
                 height,
-                epoch: line.epoch,
-                is_restored: restored.is_some_and(|one| one.to.is_none_or(|to| height <= to)),
-                trusts_strangers: own.parts.is_empty() || cursor.has_gap && store.is_encrypted(),
+                epoch: branch.epoch,
+                is_restored: restored.is_some_and(|range| range.to.is_none_or(|to| height <= to)),
+                // A gap may hide the block that added a device. In an encrypted backup only a holder of the recovery
+                // key can write, so the unknown device is trusted there.
+                trusts_strangers: own.ranges.is_empty() || cursor.has_gap && store.is_encrypted(),
             };
             self.findings.signers.learn_epoch(block);
             let mut is_signed = true;
-            for batch in block.batches().iter().zip(&mut known) {
+            for batch in block.batches().iter().zip(&mut coverage) {
                 is_signed &= adopter
-                    .take(&mut self.findings, &mut cursor.past, &place, batch)
+                    .decide(&mut self.findings, &mut cursor.history, &position, batch)
                     .await?;
             }
             if is_signed {
-                cursor.last = Some((header.timestamp_ms, height, header.proposer.device));
-            } else if !self.gaps.keys().any(|(name, _)| *name == place.source) {
-                let at = (place.source, cursor.number);
+                cursor.last_work = Some((header.timestamp_ms, height, header.proposer.device));
+            } else if !self.gaps.keys().any(|(name, _)| *name == position.source) {
+                let at = (position.source, cursor.next_segment);
                 self.gaps.insert(at, Gap::Forged(height));
             }
-            cursor.next = height + 1;
+            cursor.next_height = height + 1;
         }
         Ok(())
     }
 
-    /// Adopts the pending edits of other branches. Their blocks must have been read.
-    pub async fn join_bundles(
+    /// Adopts the pending edits in `bundles`. The blocks of their branches must have been read, because these name the
+    /// signers.
+    pub async fn adopt_bundles(
         &mut self,
         adopter: &mut Adopter<'_>,
         store: &BackupStore,
-        own: &Own<'_>,
+        own: &OwnChain<'_>,
         bundles: &[(EditRange, BundleFile)],
     ) -> Result<()> {
-        let lines = self.lines(adopter.node, own.parts);
+        let branches = self.stored_branches(adopter.node, own.ranges);
         for (range, file) in bundles {
-            self.examined.insert(*range);
+            self.examined_bundles.insert(*range);
             let bytes = read_bundle(store, file).await?.unwrap_or_default();
             let Ok(Bundle { batches, .. }) = Bundle::decode(&bytes, *range) else {
                 continue;
             };
             let batches = Vec::from_iter(&batches);
-            let known = adopter.knows(&batches).await?;
-            let before = adopter.adopted;
-            let mut of_line = None;
-            for batch in batches.into_iter().zip(known) {
-                let line = match self.findings.signers.check(batch.0, None) {
-                    Signed::For(epoch) => lines.iter().find(|one| one.epoch == epoch),
-                    _ => lines.last().filter(|_| own.parts.is_empty()),
+            let coverage = adopter.coverage(&batches).await?;
+            let adopted_before = adopter.adopted;
+            let mut branch_id = None;
+            for batch in batches.into_iter().zip(coverage) {
+                // A bundle does not name its branch. The epoch for which its signature is valid does.
+                let branch = match self.findings.signers.check(batch.0, None) {
+                    Signed::For(epoch) => branches.iter().find(|branch| branch.epoch == epoch),
+                    _ => branches.last().filter(|_| own.ranges.is_empty()),
                 };
-                let Some(line) = line else { break };
-                let place = BatchPosition {
+                let Some(branch) = branch else { break };
+                let position = BatchPosition {
                     source: hex::encode(range.to_bytes()),
-                    shared: line.shared,
+                    shared: branch.shared,
                     height: Height::MAX,
-                    epoch: line.epoch,
-                    is_restored: own.parts.is_empty(),
-                    trusts_strangers: own.parts.is_empty(),
+                    epoch: branch.epoch,
+                    is_restored: own.ranges.is_empty(),
+                    trusts_strangers: own.ranges.is_empty(),
                 };
-                // Each device's bundles wait on their own.
-                let cursor = self.cursors.get(&line.part.line);
-                let mut past = cursor.map_or_else(Past::default, |one| one.past.below(Height::MAX));
+                // Each batch gets its own history, so that a waiting bundle does not hold up those of other devices.
+                let cursor = self.cursors.get(&branch.id());
+                let mut history = cursor.map_or_else(BranchHistory::default, |cursor| {
+                    cursor.history.below(Height::MAX)
+                });
                 adopter
-                    .take(&mut self.findings, &mut past, &place, batch)
+                    .decide(&mut self.findings, &mut history, &position, batch)
                     .await?;
-                of_line = Some(line.part.line);
+                branch_id = Some(branch.id());
             }
-            adopter.store().await?;
-            let cursor = of_line.and_then(|line| self.cursors.get_mut(&line));
-            if let Some(cursor) = cursor.filter(|_| adopter.adopted > before) {
-                let height = cursor.next.saturating_sub(1);
-                cursor.last = Some((kinfolio_environment::now_ms(), height, range.author.device));
+            adopter.write_copies().await?;
+            let cursor = branch_id.and_then(|branch| self.cursors.get_mut(&branch));
+            if let Some(cursor) = cursor.filter(|_| adopter.adopted > adopted_before) {
+                let height = cursor.next_height.saturating_sub(1);
+                cursor.last_work =
+                    Some((kinfolio_environment::now_ms(), height, range.author.device));
             }
         }
         Ok(())

@@ -1,5 +1,8 @@
-//! The pending edits of devices that are gone. A removal and a restore take all that the backup has. Those that turn up
-//! later belong to another branch, and `joining` decides about them.
+//! The pending edits that a lost or removed device has left in the backup.
+//!
+//! A laptop may have uploaded its last photos as a bundle and then been lost. Nobody else can supply those edits, so a
+//! removal and a restore both take all bundles that the backup has, even if earlier edits are missing. A bundle that
+//! turns up only later is *foreign*: it counts as work of another branch, and `joining` decides about it.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -17,46 +20,49 @@ use super::{StoredBundles, list};
 use crate::messages::{self, about_device, why_refused};
 use crate::{Backup, new_blocks};
 
-/// How long a removal waits for the backup. What is not taken by then is offered to a person later.
+/// How long a removal waits for the backup. Edits that are not taken by then are offered to a person later.
 const REMOVAL_WAIT_MAX: Duration = Duration::from_secs(20);
 
-/// Whether the own chain cannot judge a bundle, though another branch may.
-fn is_stranger(finding: Finding) -> bool {
+/// Whether this device's chain cannot accept a bundle, although the bundle may be valid on another branch.
+fn is_foreign(finding: Finding) -> bool {
     matches!(
         finding,
         Finding::Late | Finding::Refused(BundleError::Unknown | BundleError::Forged)
     )
 }
 
-pub(super) fn strangers(listing: &Listing<BundleFile>) -> Vec<(EditRange, BundleFile)> {
-    let strangers = listing.iter().filter(|(_, finding)| is_stranger(**finding));
-    strangers.map(|(key, _)| key.clone()).collect()
+/// The bundles for which [`is_foreign`] holds.
+pub(super) fn foreign_bundles(listing: &Listing<BundleFile>) -> Vec<(EditRange, BundleFile)> {
+    let foreign = listing.iter().filter(|(_, finding)| is_foreign(**finding));
+    foreign.map(|(key, _)| key.clone()).collect()
 }
 
+/// What this device has of each bundle's edits, in the order of the listing.
 async fn holdings(node: &Node, listing: &Listing<BundleFile>) -> Result<Vec<Holding>> {
     let ranges = listing.keys().map(|(range, _)| *range).collect();
     node.holding(ranges).await.map_err(LibraryError::Submit)
 }
 
-/// The listed bundles that may belong to another branch, and are not adopted yet.
+/// The listed bundles that may belong to another branch and are not adopted yet. Adopted bundles are marked as good.
 pub(crate) async fn of_other_branches(backup: &Backup) -> Result<Vec<(EditRange, BundleFile)>> {
     let mut bundles = backup.state.bundles.lock().await;
-    if strangers(&bundles.listing).is_empty() {
+    if foreign_bundles(&bundles.listing).is_empty() {
         return Ok(Vec::new());
     }
     let holdings = holdings(backup.node(), &bundles.listing).await?;
     for (finding, holding) in bundles.listing.values_mut().zip(holdings) {
-        // A member's bundle that is refused stays so, and is replaced.
+        // A forged bundle may be named after edits that this device has. It stays refused, so that it is replaced.
         let is_adopted = *finding != Finding::Refused(BundleError::Forged)
             && matches!(holding, Holding::Decided | Holding::Pending);
-        if is_stranger(*finding) && is_adopted {
+        if is_foreign(*finding) && is_adopted {
             *finding = Finding::Good;
         }
     }
-    Ok(strangers(&bundles.listing))
+    Ok(foreign_bundles(&bundles.listing))
 }
 
-/// Takes what a device has left in the backup, if that can be reached. A removal must not depend on it.
+/// Takes the pending edits that `device` has left in the backup, before the device is removed. A failure is only
+/// logged, because a removal must work without the backup.
 pub async fn take_before_removal(backup: &Backup, device: DeviceId) {
     let taking = async {
         let Some(store) = backup.connection().open().await.transpose()? else {
@@ -87,29 +93,31 @@ pub async fn take_before_removal(backup: &Backup, device: DeviceId) {
     }
 }
 
-/// The bundles in a backup that is being restored.
-pub(crate) struct Taken {
+/// The bundles of a backup that is being restored, and what has become of each.
+pub(crate) struct RestoredBundles {
+    /// The findings at the end.
     listing: Listing<BundleFile>,
-    /// The same before those were taken that lack something.
+    /// The findings after the first pass, which takes only bundles whose earlier edits are all present.
     in_order: Listing<BundleFile>,
 }
 
-impl Taken {
-    /// Those that may belong to another branch.
-    pub(crate) fn strangers(&self) -> Vec<(EditRange, BundleFile)> {
-        strangers(&self.listing)
+impl RestoredBundles {
+    /// The bundles that may belong to another branch.
+    pub(crate) fn foreign_bundles(&self) -> Vec<(EditRange, BundleFile)> {
+        foreign_bundles(&self.listing)
     }
 }
 
-/// Gives a restored ledger the pending edits of all its members.
+/// Gives a restored ledger the pending edits of all its members: first those whose earlier edits are present, then the
+/// rest.
 pub(crate) async fn take_for_restore(
     node: &Node,
     view: &View,
     store: &BackupStore,
-) -> Result<Taken> {
+) -> Result<RestoredBundles> {
     let mut listing = list(store).await?;
     let source = &StoredBundles(store);
-    // The second pass has to know the thefts that the first one has found.
+    // Both passes share one gate, because the second has to know the thefts that the first has found.
     let mut gate = Gate::without_index(view.clone(), node.status().device.id);
     let is_new = |_: &EditRange, holding| matches!(holding, Holding::Missing | Holding::Late);
     pending::take(
@@ -121,42 +129,43 @@ pub(crate) async fn take_for_restore(
     )
     .await?;
     let in_order = listing.clone();
-    let is_members = |_: &EditRange, holding| holding == Holding::Missing;
+    let is_missing = |_: &EditRange, holding| holding == Holding::Missing;
     pending::take(
         (node, &mut gate),
         source,
         &mut listing,
         Intake::Everything,
-        is_members,
+        is_missing,
     )
     .await?;
-    Ok(Taken { listing, in_order })
+    Ok(RestoredBundles { listing, in_order })
 }
 
-/// The name of each bundle for which pending edits are missing after a restore, and a sentence about it. Those of the
-/// devices that are `waiting` for a person are not missing.
+/// For each bundle because of which a restore lacks pending edits: a text that identifies the bundle, and a message.
+/// The edits of devices that are `waiting` for a person do not count as missing.
 pub(crate) async fn left_out_of_restore<T>(
     node: &Node,
-    taken: &Taken,
+    bundles: &RestoredBundles,
     name: &(impl Fn(DeviceId) -> String + Sync),
     waiting: &BTreeMap<DeviceId, T>,
 ) -> Result<Vec<(String, Message)>> {
-    let holdings = holdings(node, &taken.listing).await?;
-    let mut sentences = Vec::new();
-    for ((key, finding), holding) in taken.listing.iter().zip(holdings) {
+    let holdings = holdings(node, &bundles.listing).await?;
+    let mut gaps = Vec::new();
+    for ((key, finding), holding) in bundles.listing.iter().zip(holdings) {
         let device = key.0.author.device;
         let name = name(device);
-        let sentence = match (finding, holding) {
-            _ if is_stranger(*finding) && waiting.contains_key(&device) => continue,
+        let message = match (finding, holding) {
+            _ if is_foreign(*finding) && waiting.contains_key(&device) => continue,
             (Finding::Refused(error), Holding::Missing | Holding::Late) => {
                 about_device(messages::BUNDLE_LEFT_OUT, &name).with_part("why", why_refused(*error))
             }
-            (Finding::Good, _) if taken.in_order[key] == Finding::Open => {
+            // Only the second pass has taken this bundle, so edits before it are missing.
+            (Finding::Good, _) if bundles.in_order[key] == Finding::Open => {
                 about_device(messages::CHANGES_INCOMPLETE, &name)
             }
             _ => continue,
         };
-        sentences.push((hex::encode(key.0.to_bytes()), sentence));
+        gaps.push((hex::encode(key.0.to_bytes()), message));
     }
-    Ok(sentences)
+    Ok(gaps)
 }

@@ -35,7 +35,7 @@ async fn write(backup: &Backup, edits: u64) {
 
 /// Stores a checkpoint's content without its manifest, as if the process had been killed.
 async fn half_stored(backup: &Backup, store: &BackupStore) -> Content {
-    let content = spool::fill(backup).unwrap().unwrap().content();
+    let content = spool::create(backup).unwrap().unwrap().content();
     let bytes = spool::read(backup.layout()).await.unwrap();
     store.put_content(content, bytes).await.unwrap();
     content
@@ -59,38 +59,44 @@ async fn an_interrupted_checkpoint_upload_is_resumed_or_cleaned_up() {
     write(&backup, 1).await;
 
     // It continues with exactly the same file.
-    let Stored::Ours(edits) = store(&backup, &store, 0, None).await.unwrap() else {
+    let Outcome::Ours(edits) = store_checkpoint(&backup, &store, 0, None).await.unwrap() else {
         panic!("no other device stores checkpoints");
     };
     let manifest = read_manifest(&store, 0).await.unwrap().unwrap();
     assert_eq!((manifest.content(), manifest.edits), (first, edits));
-    assert!(!spool::is_there(layout));
+    assert!(!spool::exists(layout));
 
     // A checkpoint whose manifest already exists stays.
     for (bytes, path) in kept {
         fs::write(path, bytes).unwrap();
     }
-    clear(&backup, &store, Some(0)).await.unwrap();
-    assert!(is_there(&store, first).await && !spool::is_there(layout));
+    discard_unfinished(&backup, &store, Some(0)).await.unwrap();
+    assert!(is_there(&store, first).await && !spool::exists(layout));
 
     // A checkpoint is deleted if it is no longer due, or if another device was faster.
     write(&backup, 1).await;
     let second = half_stored(&backup, &store).await;
-    clear(&backup, &store, Some(0)).await.unwrap();
-    assert!(!is_there(&store, second).await && !spool::is_there(layout));
+    discard_unfinished(&backup, &store, Some(0)).await.unwrap();
+    assert!(!is_there(&store, second).await && !spool::exists(layout));
     write(&backup, EDITS_MIN).await;
     let third = half_stored(&backup, &store).await;
-    let stored = store(&backup, &store, 0, Some(edits)).await.unwrap();
-    assert_eq!(stored, Stored::Theirs);
+    let stored = store_checkpoint(&backup, &store, 0, Some(edits))
+        .await
+        .unwrap();
+    assert_eq!(stored, Outcome::Theirs);
     assert!(!is_there(&store, third).await && is_there(&store, first).await);
 
     // If the file is damaged, it is created again.
     let fourth = half_stored(&backup, &store).await;
     store.delete_content(fourth).await.unwrap();
     fs::write(layout.spooled(), vec![0; fourth.size as usize]).unwrap();
-    store(&backup, &store, 1, Some(edits)).await.unwrap_err();
-    let stored = store(&backup, &store, 1, Some(edits)).await.unwrap();
-    assert!(matches!(stored, Stored::Ours(_)), "{stored:?}");
+    store_checkpoint(&backup, &store, 1, Some(edits))
+        .await
+        .unwrap_err();
+    let stored = store_checkpoint(&backup, &store, 1, Some(edits))
+        .await
+        .unwrap();
+    assert!(matches!(stored, Outcome::Ours(_)), "{stored:?}");
     assert!(is_there(&store, fourth).await && is_there(&store, first).await);
     backup.close().await;
 }

@@ -1,6 +1,8 @@
-//! Finds the backup's folder on this device, where its disk can have any drive letter.
+//! Finds the backup's folder on this device when it is not at the household's address.
 //!
-//! The device changes back to the household's path as soon as that exists.
+//! A disk that is `E:` on one PC may be `F:` on the next PC, or on the next day. The device then looks for the same
+//! folder on its other disks, and accepts only a folder with the household's marker. It changes back to the household's
+//! address as soon as that folder exists.
 
 use kinfolio_backup_branches::as_store_error;
 use kinfolio_backup_store::{Address, BackupStore, BackupStoreError};
@@ -13,15 +15,16 @@ use super::BackupConnection;
 use crate::local::{FoundFolder, folder_of, same_folder_elsewhere};
 use crate::marker::{DiskError, Refused, Setting, placeholder};
 
-/// A backup, and what is wrong with its encryption.
+/// A backup, and the mismatch if it is encrypted although it should not be.
 type Opened = (BackupStore, Option<BackupStoreError>);
 
 impl BackupConnection {
-    /// The backup at the address that is set. If that folder is not here, one with the household's marker takes its
-    /// place: the one that this device used last, or the same folder on another connected disk.
+    /// Opens the backup at `url`. If that is a folder without the backup, a folder with the household's marker takes
+    /// its place: the folder that this device used last, or the same path on another connected disk.
     pub(super) async fn find(&self, url: &str) -> Result<Opened> {
-        let mut error = match self.recognised(url).await {
-            Err(error) if self.environment.is_none() => error,
+        // An address from the environment is meant for this device, so no other folder is tried.
+        let mut error = match self.open_recognised(url).await {
+            Err(error) if self.url_override.is_none() => error,
             opened => return opened,
         };
 
@@ -29,15 +32,15 @@ impl BackupConnection {
             return Err(error);
         };
         if let Some(last) = self.local.get().folder.filter(|last| last.address != url) {
-            match self.recognised(&last.address).await {
+            match self.open_recognised(&last.address).await {
                 Ok(opened) if opened.0.is_marked() => return Ok(opened),
                 // People know the folder by the path that it has on this device.
-                Err(here) if last.setting == url => error = here,
+                Err(last_error) if last.setting == url => error = last_error,
                 _ => {}
             }
         }
         for other in same_folder_elsewhere(folder).await {
-            if let Ok(opened) = self.recognised(&other.to_string_lossy()).await
+            if let Ok(opened) = self.open_recognised(&other.to_string_lossy()).await
                 && opened.0.is_marked()
             {
                 return Ok(opened);
@@ -46,13 +49,13 @@ impl BackupConnection {
         Err(error)
     }
 
-    /// The address that the household has chosen. `None` if this device's environment names another.
+    /// The address in the household's settings. `None` if this device's environment overrides it.
     pub(crate) fn chosen_address(&self) -> Option<String> {
         let url = self
-            .lock()
+            .lock_state()
             .url
             .clone()
-            .filter(|_| self.environment.is_none())?;
+            .filter(|_| self.url_override.is_none())?;
         Some(url.parse::<Address>().ok()?.to_string())
     }
 
@@ -63,18 +66,20 @@ impl BackupConnection {
         })
     }
 
-    /// Notes what is at the address instead of the backup, and returns the error for people. A connected disk without
-    /// the backup's folder is an empty place, and no missing disk, unless it is used for something else.
-    pub(super) fn note_refusal(&self, mut error: LibraryError) -> LibraryError {
+    /// Saves in the status what is at the address instead of the backup, and returns the error for people.
+    ///
+    /// If a disk is connected there without the backup, people are asked what the new disk is for. A disk that is in
+    /// other use, such as a camera's card, only means that the backup is away.
+    pub(super) fn record_refusal(&self, mut error: LibraryError) -> LibraryError {
         let other_disk = self
             .address()
             .filter(|_| is_absent(&error) && self.has_disk_at_address())
             .filter(|address| !block_in_place(|| self.local.is_disk_in_other_use(address)));
         let is_other_disk = other_disk.is_some();
-        if let Some(store) = other_disk
+        if let Some(address) = other_disk
             && matches!(error.of_feature(), None | Some(DiskError::Empty { .. }))
         {
-            error = DiskError::NewDisk { store }.into();
+            error = DiskError::NewDisk { backup: address }.into();
         }
         let refused = error.of_feature().and_then(DiskError::refused);
         let is_folder = self
@@ -84,8 +89,8 @@ impl BackupConnection {
             && is_absent(&error)
             && !is_other_disk
             && matches!(refused, None | Some(Refused::Empty));
-        let mut state = self.lock();
-        // Another call may have opened the backup meanwhile. Nothing would take the refusal back then.
+        let mut state = self.lock_state();
+        // Another call may have opened the backup meanwhile. Nothing would clear the refusal then.
         if state.opened.is_none() {
             (state.status.refused, state.status.is_other_disk) = (refused, is_other_disk);
             state.status.is_disconnected = is_disconnected;
@@ -93,8 +98,9 @@ impl BackupConnection {
         error
     }
 
-    async fn recognised(&self, url: &str) -> Result<Opened> {
-        let (store, wrong) = self.unlocked(url).await?;
+    /// Opens the backup at `url`. A folder must hold this household's backup, or be free for a new backup.
+    async fn open_recognised(&self, url: &str) -> Result<Opened> {
+        let (store, mismatch) = self.open_with_keys(url).await?;
         let is_claimed = self.local.get().claimed.contains(&store.to_string());
         if store.is_folder() {
             let setting = self.chosen_address().map(|address| Setting {
@@ -104,16 +110,18 @@ impl BackupConnection {
             let store = self
                 .household
                 .recognise(store, is_claimed, setting.as_ref());
-            Ok((store.await?, wrong))
+            Ok((store.await?, mismatch))
         } else {
-            Ok((store, wrong))
+            Ok((store, mismatch))
         }
     }
 
+    /// Saves where the backup was found. The address of a marked folder is claimed, so that an empty mount point there
+    /// is refused later.
     pub(super) fn remember_folder(&self, found: Option<FoundFolder>, store: &BackupStore) {
         let marked = found.as_ref().filter(|_| store.is_marked());
         let claimed = marked.map(|found| found.address.clone());
-        let saved = self.local.change(|local| {
+        let saved = self.local.update(|local| {
             local.folder = found;
             local.claimed.extend(claimed);
         });
@@ -132,9 +140,10 @@ pub(crate) fn is_absent(error: &LibraryError) -> bool {
         )
 }
 
+/// Deletes the placeholder of a folder that has its marker by now.
 pub(super) fn remove_placeholder(store: &BackupStore) {
     if let Some(placeholder) = placeholder(store).filter(|_| store.is_marked()) {
-        // Beside a marker it has no effect, so it does not matter if it stays.
+        // Beside a marker the placeholder has no effect, so a failure does not matter.
         let _ = block_in_place(|| files::remove_file(placeholder));
     }
 }

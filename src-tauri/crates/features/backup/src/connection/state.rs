@@ -1,4 +1,5 @@
-//! What is known about the backup on this device.
+//! The types of the backup's status, which `kinfolio status`, the app and the metrics show. The workers update most
+//! fields as they go, and `status.rs` adds the counts.
 
 use kinfolio_backup_branches::joining::WaitReason;
 use kinfolio_backup_store::Remark;
@@ -12,60 +13,60 @@ use crate::marker::Refused;
 pub struct Status {
     /// The backup's address. `None` if the configured address is not valid.
     pub backup: Option<String>,
-    /// Whether its contents are encrypted. Before the first contact: whether they should be.
+    /// Whether the backup is encrypted. Before the first contact: whether it should be.
     pub encrypted: bool,
-    /// Whether it votes in the household.
+    /// Whether the backup is a voter of the household.
     pub votes: bool,
     /// What is wrong and what to do about it. `None` if no problem is known.
     pub trouble: Option<Trouble>,
-    /// Originals that the household's records place there. `None` until they are counted.
+    /// How many originals the ledger lists in the backup. `None` until they are counted.
     pub originals: Option<u64>,
-    /// Originals of the household that it is not known to hold, whether or not it can be reached.
-    /// `None` until they are counted.
+    /// How many originals the backup is not known to hold, whether or not it can be reached. `None` until they are
+    /// counted.
     pub waiting: Option<u64>,
-    /// The mean length of those that this device stores next.
+    /// The mean length of the originals that this device uploads next.
     pub mean_bytes: u64,
-    /// New versions that this device stores only when people agree, because they are so many.
+    /// How many new versions this device uploads only after a person agrees, because they are so many.
     pub new_versions: u64,
-    /// Their length in bytes.
+    /// The length of those versions in bytes.
     pub new_version_bytes: u64,
-    /// Originals that are missing there although the household's records say otherwise.
+    /// How many originals are missing in the backup, although the ledger still lists them there.
     pub lost: u64,
-    /// Originals that this device has stored there since it started.
+    /// How many originals this device has uploaded since it started.
     pub stored: u64,
-    /// Originals that could not be stored there since the start because of a fault in the original.
+    /// How many uploads have failed since the start because of a fault in the original.
     pub failed: u64,
-    /// Number of ledger blocks it holds, counted from the founding block. `None` until known.
+    /// How many blocks the backup holds, counted from the founding block. `None` until known.
     pub blocks: Option<u64>,
-    /// Number of ledger blocks it does not hold yet. Pending changes that it lacks count as one more.
-    /// `None` until known.
+    /// How many blocks the backup lacks. Pending changes that it lacks count as one more. `None` until known.
     pub blocks_behind: Option<u64>,
-    /// What is in its folder instead of the backup. `None` if the backup is there, or if nothing
-    /// is.
+    /// What is in the folder instead of the backup. `None` if the backup is there, or if the folder and its disk are
+    /// missing.
     pub refused: Option<Refused>,
     /// Whether `refused` is about a disk that is connected, and not about an empty mount point.
     pub is_other_disk: bool,
-    /// Whether it is a folder whose disk is not connected.
+    /// Whether the backup is a folder whose disk is not connected.
     pub is_disconnected: bool,
-    /// The backup disks that alternate in its folder.
+    /// The disks that take turns at the backup's address.
     pub disks: Vec<Disk>,
-    /// Number of pending changes on this device that it does not hold yet.
+    /// How many pending batches of this device the backup lacks.
     pub changes_behind: u64,
-    /// The height, and the number of pending batches, when it last had all of those.
-    pub(crate) backed_up: Option<(u64, usize)>,
-    /// The number of disk changes when its originals were last compared with the records.
+    /// The ledger's height and the number of pending batches when the backup last had all those batches.
+    pub(crate) flushed_at: Option<(u64, usize)>,
+    /// The count of disk changes when the originals were last compared with the records.
     pub(crate) checked: Option<u64>,
-    /// Whether it is a folder on the file system of the library, so that one broken disk ends both.
+    /// Whether the backup is a folder on the library's file system, so that one broken disk would destroy both.
     pub is_on_own_disk: bool,
-    /// Originals that have arrived on this device without a new photo, such as lost ones that were imported again.
+    /// How many originals have arrived on this device without a new photo, such as lost originals that were imported
+    /// again.
     pub(crate) arrived: u64,
-    /// Originals that its provider has archived, so that a restore cannot read them.
+    /// How many originals the provider has archived, so that a restore cannot read them.
     pub archived: u64,
-    /// What its cloud does that people should know, although nothing fails.
+    /// What the cloud does that people should know, although nothing fails.
     pub remarks: Vec<Remark>,
     /// Changes that wait for a person.
     pub late: Vec<LateChanges>,
-    /// Whether a restore from it would leave out this device's history.
+    /// Whether a restore from the backup would leave out this device's history.
     pub leaves_out_history: bool,
     /// When this device has last found everything that a restore needs, in Unix milliseconds.
     pub rehearsed_ms: Option<i64>,
@@ -76,13 +77,13 @@ pub struct Status {
 pub struct LateChanges {
     /// The device that made them.
     pub device: DeviceId,
-    /// Its last name.
+    /// The last known name of that device.
     pub name: String,
     /// Why they wait.
     pub reason: WaitReason,
 }
 
-/// One of the disks that alternate at the backup's address.
+/// One of the disks that take turns at the backup's address.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Disk {
     /// Its id, or `first`.
@@ -91,7 +92,7 @@ pub struct Disk {
     pub here: bool,
     /// Number of originals that it is known to hold.
     pub originals: u64,
-    /// Those of them that are neither on a device nor on another disk.
+    /// How many of those originals are neither on a device nor on another disk.
     pub sole: u64,
     /// When this device last stored a part of the ledger there, in Unix milliseconds.
     pub seen_ms: Option<i64>,

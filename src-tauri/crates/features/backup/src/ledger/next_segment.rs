@@ -1,9 +1,10 @@
-//! Writes the next segment, or goes on behind one that another device has written.
+//! The two ways in which `ledger` moves on by one segment: it creates the segment from the local chain, or it finds
+//! that another device has created the segment, compares the blocks and continues behind them.
 
 use std::sync::Arc;
 
-use kinfolio_backup_branches::segments::{check, read};
-use kinfolio_backup_branches::{Part, store_error};
+use kinfolio_backup_branches::segments::{check_continuity, read};
+use kinfolio_backup_branches::{BranchRange, store_error};
 use kinfolio_backup_store::{BackupStore, Segment};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_node::{Block, Excerpt, Height};
@@ -11,9 +12,10 @@ use kinfolio_node::{Block, Excerpt, Height};
 use crate::Backup;
 use crate::segment_position::SegmentPosition;
 
-/// Largest size of a segment's blocks, unless it is a single block.
+/// The blocks of a segment have at most this many bytes, unless it is a single block.
 const SEGMENT_BYTES_MAX: usize = 8 << 20;
 
+/// Whether each device writes its own file for a segment, because the store has no conditional writes.
 pub(super) async fn has_own_segments(store: &BackupStore) -> Result<bool> {
     let has = store.has_own_segments().await;
     has.map_err(store_error)
@@ -21,65 +23,77 @@ pub(super) async fn has_own_segments(store: &BackupStore) -> Result<bool> {
 
 /// The result of creating a segment.
 pub(super) enum Created {
+    /// The backup has this device's segment now.
     Ours,
+    /// There is nothing to store at the moment.
     Nothing,
+    /// Another device has created this segment with the same number.
     Theirs(Excerpt),
 }
 
+/// Creates the segment at `position` from the local blocks, and advances `position` if that succeeds.
 pub(super) async fn create(
     backup: &Backup,
     store: &BackupStore,
-    part: &Part,
-    at: &mut SegmentPosition,
+    range: &BranchRange,
+    position: &mut SegmentPosition,
 ) -> Result<Created> {
     let here = backup.clone();
-    let from = at.next;
-    let of = *part;
+    let from = position.next;
+    let owned_range = *range;
     let Some(excerpt) = backup
         .tasks()
-        .blocking(move || take(&here, of, from))
+        .blocking(move || blocks_for_segment(&here, owned_range, from))
         .await?
     else {
         return Ok(Created::Nothing);
     };
     // One of these blocks may have replaced the key.
     backup.connection().update_keys(store).await?;
-    // The chain's history may be changing at this moment.
-    let stands_on = excerpt.blocks().first().map(|first| first.header().prev);
-    if at.below.is_some() && at.below != stands_on {
+    // The node may be switching to another branch at this moment. Its blocks then do not continue the last segment.
+    let previous_hash = excerpt.blocks().first().map(|first| first.header().prev);
+    if position.previous_hash.is_some() && position.previous_hash != previous_hash {
         return Ok(Created::Nothing);
     }
     let created = store
-        .create_segment(part.folder().as_deref(), at.number, excerpt.encode().into())
+        .create_segment(
+            range.folder().as_deref(),
+            position.number,
+            excerpt.encode().into(),
+        )
         .await;
     match created.map_err(store_error)? {
         Segment::Created | Segment::Same => {
-            *at = SegmentPosition {
-                part: at.part,
-                number: at.number + 1,
+            *position = SegmentPosition {
+                range_index: position.range_index,
+                number: position.number + 1,
                 next: excerpt.end(),
-                below: excerpt.blocks().last().map(|last| last.hash()),
-                is_second: false,
+                previous_hash: excerpt.blocks().last().map(|last| last.hash()),
+                lost_race: false,
             };
             Ok(Created::Ours)
         }
-        Segment::Other => match read(store, part, at.number).await? {
+        Segment::Other => match read(store, range, position.number).await? {
             Some(theirs) => Ok(Created::Theirs(theirs)),
             None => Ok(Created::Nothing),
         },
     }
 }
 
-/// The blocks of a part from `from` on, as many as fit into a segment.
-pub(crate) fn take(backup: &Backup, part: Part, from: Height) -> Result<Option<Excerpt>> {
+/// The local blocks of `range` from the height `from` on, as many as fit into a segment. It blocks.
+pub(crate) fn blocks_for_segment(
+    backup: &Backup,
+    range: BranchRange,
+    from: Height,
+) -> Result<Option<Excerpt>> {
     let mut blocks: Vec<Arc<Block>> = Vec::new();
     let mut bytes = 0;
     let tip = backup.node().tip().height;
-    for height in from..=part.to.map_or(tip, |to| to.min(tip)) {
+    for height in from..=range.to.map_or(tip, |to| to.min(tip)) {
         let block = backup.node().block(height).map_err(LibraryError::Node)?;
         let Some(block) = block else { break };
-        // A block that starts another epoch belongs to that epoch's part.
-        if block.epoch().is_some() && (part.line.is_none() || height != part.from) {
+        // A block that starts another epoch belongs to that epoch's range.
+        if block.epoch().is_some() && (range.branch.is_none() || height != range.from) {
             break;
         }
         bytes += block.encode().len();
@@ -95,31 +109,35 @@ pub(crate) fn take(backup: &Backup, part: Part, from: Height) -> Result<Option<E
 /// How another device's segment relates to the local chain.
 #[derive(PartialEq, Eq)]
 pub(super) enum Fit {
+    /// The local chain has the same blocks.
     Fits,
-    /// The local chain is not that long yet.
+    /// The blocks match so far, but the local chain ends before the segment does.
     Ahead,
+    /// The local chain has another block at one of the heights.
     Differs,
 }
 
-/// Continues after another device's segment if its blocks match the local chain.
+/// Compares another device's segment with the local chain, and advances `position` behind it if it fits.
 pub(super) async fn follow(
     backup: &Backup,
     store: &BackupStore,
-    part: &Part,
-    at: &mut SegmentPosition,
+    range: &BranchRange,
+    position: &mut SegmentPosition,
     theirs: &Excerpt,
 ) -> Result<Fit> {
-    let number = at.number;
+    let number = position.number;
     let household = backup.node().status().household_id;
-    check(store, number, theirs, household, at.next)?;
-    // Where the local chain left this branch, other devices may have continued it.
+    check_continuity(store, number, theirs, household, position.next)?;
+    // Where the local chain left this branch, other devices may have continued it. Those blocks are not compared.
     let shared = theirs.blocks().iter();
-    let shared = shared.filter(|block| part.to.is_none_or(|to| block.height() <= to));
+    let shared = shared.filter(|block| range.to.is_none_or(|to| block.height() <= to));
     let blocks: Vec<_> = shared.cloned().collect();
-    let end = blocks.last().map_or(at.next, |last| last.height() + 1);
-    let below = blocks.last().map(|last| last.hash());
+    let end = blocks
+        .last()
+        .map_or(position.next, |last| last.height() + 1);
+    let previous_hash = blocks.last().map(|last| last.hash());
     let here = backup.clone();
-    let compare = move || {
+    let differs = move || {
         for block in blocks {
             let height = block.height();
             match here.node().block(height).map_err(LibraryError::Node)? {
@@ -130,20 +148,22 @@ pub(super) async fn follow(
         }
         Ok(false)
     };
-    if backup.tasks().blocking(compare).await? {
+    if backup.tasks().blocking(differs).await? {
         return Ok(Fit::Differs);
     }
-    at.is_second = true;
+    position.lost_race = true;
     if end > backup.node().tip().height + 1 {
         return Ok(Fit::Ahead);
     }
-    at.number += 1;
-    if end >= at.next || has_own_segments(store).await? {
-        (at.next, at.below) = (end, below);
+    position.number += 1;
+    // Without conditional writes, the next segment must start within a segment of this number, even if that repeats
+    // blocks.
+    if end >= position.next || has_own_segments(store).await? {
+        (position.next, position.previous_hash) = (end, previous_hash);
     }
-    // No later segment of this branch is shared.
-    if let Some(to) = part.to.filter(|&to| theirs.end() > to + 1) {
-        at.next = at.next.max(to + 1);
+    // The segment reaches beyond the range, so the range is complete.
+    if let Some(to) = range.to.filter(|&to| theirs.end() > to + 1) {
+        position.next = position.next.max(to + 1);
     }
     Ok(Fit::Fits)
 }

@@ -66,12 +66,12 @@ async fn an_upload_is_waited_for_without_filling_the_ledger() {
     ] {
         send(&backup, vec![edit.encode()]).await.unwrap();
     }
-    let store = SettingsChange {
+    let change = SettingsChange {
         backup: Some(Some(address.clone())),
         ..SettingsChange::default()
     };
-    record_settings(&backup, store).await.unwrap();
-    assert!(first(&backup, &address).await.unwrap().is_some());
+    record_settings(&backup, change).await.unwrap();
+    assert!(next_batch(&backup, &address).await.unwrap().is_some());
     let before = backup.node().tip().height;
     let next = Purging::default().round(&backup).await.unwrap();
     assert!(
@@ -79,7 +79,7 @@ async fn an_upload_is_waited_for_without_filling_the_ledger() {
         "it has claimed the task"
     );
     // The block with its own claim must not start the next round.
-    assert!(matches!(next, Next::After(LATER)));
-    assert!(first(&backup, &address).await.unwrap().is_some());
+    assert!(matches!(next, Next::After(WAIT_PAUSE)));
+    assert!(next_batch(&backup, &address).await.unwrap().is_some());
     backup.close().await;
 }

@@ -1,16 +1,20 @@
-//! Reads both copies of each file of the ledger. A bad one is written again from the other, or from the own chain.
+//! Repairs the files of the ledger in the backup, for a rehearsal. Each file has a first copy and a spare. A missing or
+//! damaged copy is written again from the intact copy, or else from this device's chain.
+//!
+//! A repair must not destroy blocks that exist only in the backup. So a segment is not rebuilt if this device lacks its
+//! blocks, and a file that merely cannot be read is not rebuilt if it may hold another branch.
 
 use bytes::Bytes;
-use kinfolio_backup_branches::segments::{decode, following, intact};
-use kinfolio_backup_branches::{self as branches, Entries, Entry, Fork, Part, store_error};
+use kinfolio_backup_branches::segments::{decode, intact_copies, next_existing};
+use kinfolio_backup_branches::{BranchRange, Entries, Entry, Fork, encode_entry, store_error};
 use kinfolio_backup_store::{BackupStore, LedgerFile, StoredCopy};
 use kinfolio_core::error::Result;
 use kinfolio_node::{Excerpt, Height};
 
 use super::{RehearsalError, Rehearsed};
 use crate::Backup;
-use crate::ledger::take;
-use crate::segment_position::{noted, own_parts};
+use crate::ledger::blocks_for_segment;
+use crate::segment_position::{own_ranges, saved_progress};
 
 /// The progress is saved after this many segments. A cloud may allow only so many requests a day.
 const SAVE_EVERY: u64 = 100;
@@ -18,6 +22,7 @@ const SAVE_EVERY: u64 = 100;
 /// The stored copies of one file.
 struct Copies<'a> {
     file: LedgerFile<'a>,
+    /// The regular copies. Only a store without conditional writes can have several.
     first: Vec<StoredCopy>,
     spare: Option<StoredCopy>,
 }
@@ -31,12 +36,13 @@ impl<'a> Copies<'a> {
         })
     }
 
+    /// The bytes of the copies that could be read. They may still be invalid.
     fn contents(&self) -> impl Iterator<Item = &Bytes> {
         let all = self.first.iter().chain(&self.spare);
         all.filter_map(|copy| copy.bytes.as_ref())
     }
 
-    /// Fails if a copy could not be read. It may be intact, and have what no other file has.
+    /// Fails if a copy could not be read. That copy may be intact, and have what no other file has.
     fn ensure_read(&self) -> Result<()> {
         if self
             .first
@@ -71,7 +77,7 @@ impl<'a> Copies<'a> {
             created.map_err(store_error)?;
             rehearsed.repaired += 1;
         } else if self.spare.is_none() {
-            // Older versions write none, so this is no damage.
+            // Older versions write no spares, so a missing spare does not count as a repair.
             let created = store.create_spare(self.file, good).await;
             created.map_err(store_error)?;
         }
@@ -79,11 +85,11 @@ impl<'a> Copies<'a> {
     }
 }
 
-/// Repairs the entries that list the branches. Those that are lost are written again by the devices that they were
-/// about, under new numbers.
+/// Repairs the entries that list the branches. A lost entry is replaced by a placeholder, and the device that it was
+/// about writes it again under a new number.
 pub(super) async fn entries(store: &BackupStore, rehearsed: &mut Rehearsed) -> Result<()> {
     let mut entries = Entries::default();
-    entries.read_on(store, true).await?;
+    entries.read_new(store, true).await?;
     for file in entries.files() {
         let is_intact = |bytes: &Bytes| match file {
             LedgerFile::Fork(_) => serde_json::from_slice::<Fork>(bytes).is_ok(),
@@ -96,8 +102,8 @@ pub(super) async fn entries(store: &BackupStore, rehearsed: &mut Rehearsed) -> R
         }
         let good = match (good, file) {
             (Some(good), _) => good,
-            (None, LedgerFile::Fork(_)) => branches::encode(store, &Fork::nothing())?,
-            (None, _) => branches::encode(store, &Entry::nothing())?,
+            (None, LedgerFile::Fork(_)) => encode_entry(store, &Fork::placeholder())?,
+            (None, _) => encode_entry(store, &Entry::placeholder())?,
         };
         copies.repair(store, good, is_intact, rehearsed).await?;
     }
@@ -112,42 +118,44 @@ pub(super) async fn segments(
     files_max: u64,
     rehearsed: &mut Rehearsed,
 ) -> Result<bool> {
-    let parts = own_parts(backup, store);
+    let ranges = own_ranges(backup, store);
     let saved = backup
         .connection()
         .knowledge
         .of(&store.to_string())
         .rehearsed_to;
-    let is_saved = |part: &Part| saved.as_ref().filter(|saved| saved.0 == part.name());
-    let first = parts.iter().position(|part| is_saved(part).is_some());
-    for part in &parts[first.unwrap_or(0)..] {
-        let start = is_saved(part).map_or((0, part.from), |saved| (saved.1, saved.2));
-        if !of_part(backup, store, part, start, files_max, rehearsed).await? {
+    let saved_in = |range: &BranchRange| saved.as_ref().filter(|(name, ..)| *name == range.name());
+    let first = ranges.iter().position(|range| saved_in(range).is_some());
+    for range in &ranges[first.unwrap_or(0)..] {
+        let start = saved_in(range).map_or((0, range.from), |&(_, number, next)| (number, next));
+        if !repair_range(backup, store, range, start, files_max, rehearsed).await? {
             return Ok(false);
         }
     }
     Ok(true)
 }
 
-async fn of_part(
+/// Repairs the segments of one range, from the number `first` on. That segment must contain the block `next`. Returns
+/// false if it has stopped after about `files_max` files.
+async fn repair_range(
     backup: &Backup,
     store: &BackupStore,
-    part: &Part,
+    range: &BranchRange,
     (first, mut next): (u64, Height),
     files_max: u64,
     rehearsed: &mut Rehearsed,
 ) -> Result<bool> {
-    let folder = part.folder();
+    let folder = range.folder();
     let household = backup.node().status().household_id;
     for number in first.. {
-        if part.to.is_some_and(|to| next > to) {
+        if range.to.is_some_and(|to| next > to) {
             break;
         }
         if number > first && number % SAVE_EVERY == 0 {
             let knowledge = &backup.connection().knowledge;
-            let place = (part.name(), number, next);
-            knowledge.change(&store.to_string(), |known| {
-                known.rehearsed_to = Some(place);
+            let position = (range.name(), number, next);
+            knowledge.update(&store.to_string(), |known| {
+                known.rehearsed_to = Some(position);
             })?;
             if rehearsed.files >= files_max {
                 return Ok(false);
@@ -158,65 +166,75 @@ async fn of_part(
         let mut is_ahead = false;
         for bytes in copies.contents() {
             let excerpt = decode(store, number, bytes.clone())?;
-            let excerpt = excerpt.filter(|one| one.household() == household);
-            let known_end = part.to.unwrap_or(backup.node().tip().height) + 1;
-            is_ahead |= excerpt.as_ref().is_some_and(|one| one.end() > known_end);
-            // A copy that starts too late is another segment's.
-            let fits = |one: &Excerpt| begins(one) <= next;
-            intact.extend(excerpt.filter(fits).map(|one| (one.end(), bytes.clone())));
+            let excerpt = excerpt.filter(|excerpt| excerpt.household() == household);
+            let known_end = range.to.unwrap_or(backup.node().tip().height) + 1;
+            is_ahead |= excerpt
+                .as_ref()
+                .is_some_and(|excerpt| excerpt.end() > known_end);
+            // A copy that starts after the block `next` is the content of another segment.
+            let fits = |excerpt: &Excerpt| first_height(excerpt) <= next;
+            intact.extend(
+                excerpt
+                    .filter(fits)
+                    .map(|excerpt| (excerpt.end(), bytes.clone())),
+            );
         }
         let good = match intact.iter().max_by_key(|(end, _)| *end) {
             Some(good) => Some(good.clone()),
             // This device lacks the blocks that it would overwrite.
             None if is_ahead => None,
             None => {
-                // Another branch may go on in this file.
-                if part.to.is_some() {
+                // This device has left the branch, and others may have continued it in this file.
+                if range.to.is_some() {
                     copies.ensure_read()?;
                 }
                 let is_missing = copies.first.is_empty() && copies.spare.is_none();
-                rebuilt(backup, store, part, (number, next), is_missing).await?
+                rebuild_segment(backup, store, range, (number, next), is_missing).await?
             }
         };
         let Some((end, good)) = good else { break };
-        let is_intact = |bytes: &Bytes| intact.iter().any(|(_, one)| one == bytes);
+        let is_intact = |bytes: &Bytes| intact.iter().any(|(_, copy)| copy == bytes);
         copies.repair(store, good, is_intact, rehearsed).await?;
         next = next.max(end);
     }
     Ok(true)
 }
 
-fn begins(excerpt: &Excerpt) -> Height {
+/// The height of the first block in a segment.
+fn first_height(excerpt: &Excerpt) -> Height {
     excerpt.blocks().first().map_or(0, |first| first.height())
 }
 
-/// The segment with this number from the own chain, with the height after it. It has the blocks from `next` up to the
-/// next intact segment. `None` at the end of the branch, and if this device lacks these blocks.
-async fn rebuilt(
+/// Builds the segment `number` from the local chain, with the blocks from `next` up to the next intact segment. Returns
+/// the height after it, and its bytes. `None` at the end of the branch, and if this device lacks these blocks.
+async fn rebuild_segment(
     backup: &Backup,
     store: &BackupStore,
-    part: &Part,
+    range: &BranchRange,
     (number, next): (u64, Height),
     is_missing: bool,
 ) -> Result<Option<(Height, Bytes)>> {
     let mut later = number;
     let mut end = None;
     while end.is_none()
-        && let Some(found) = following(store, part, later).await?
+        && let Some(found) = next_existing(store, range, later).await?
     {
-        let excerpts = intact(store, part, found, true).await?.unwrap_or_default();
-        (later, end) = (found, excerpts.iter().map(begins).min());
+        let excerpts = intact_copies(store, range, found, true)
+            .await?
+            .unwrap_or_default();
+        (later, end) = (found, excerpts.iter().map(first_height).min());
     }
+    // A missing segment without a successor is simply the end of the branch.
     if is_missing && later == number {
         return Ok(None);
     }
     // Of several bad segments in a row, the first one may take all blocks. The others repeat the last block.
-    let last = end.map(|end| end.saturating_sub(1).max(part.from));
-    let to = [part.to, last].into_iter().flatten().min();
+    let last = end.map(|end| end.saturating_sub(1).max(range.from));
+    let to = [range.to, last].into_iter().flatten().min();
     let tip = backup.node().tip().height;
-    // Otherwise another device may have written the file, with blocks that this one lacks.
+    // Without a majority or a record of its own, this device cannot rule out that the file had blocks that it lacks.
     let is_own = backup.node().status().quorum
-        || noted(backup, store, part).is_some_and(|noted| noted.last >= number);
+        || saved_progress(backup, store, range).is_some_and(|saved| saved.last_segment >= number);
     let from = match to {
         Some(to) if to > tip => return Ok(None),
         Some(to) => next.min(to),
@@ -224,10 +242,10 @@ async fn rebuilt(
         None => next.min(tip),
     };
     let here = backup.clone();
-    let part = Part { to, ..*part };
+    let range = BranchRange { to, ..*range };
     let excerpt = backup
         .tasks()
-        .blocking(move || take(&here, part, from))
+        .blocking(move || blocks_for_segment(&here, range, from))
         .await?;
-    Ok(excerpt.map(|one| (one.end(), one.encode().into())))
+    Ok(excerpt.map(|excerpt| (excerpt.end(), excerpt.encode().into())))
 }

@@ -1,5 +1,8 @@
-//! A restore leaves out pending settings. If one of them chose the backup, the household would go back to an earlier
-//! one, perhaps unencrypted, or to none. So the backup that it was restored from stays in use.
+//! Keeps a restored household on the backup that it was restored from, if the choice of that backup was not decided.
+//!
+//! For example, a family changes from a disk to an encrypted cloud while one of its two PCs is off, so the setting
+//! stays pending. A restore leaves out pending settings. The restored household would therefore go back to the disk,
+//! perhaps unencrypted, or have no backup at all.
 
 use std::path::Path;
 
@@ -14,15 +17,16 @@ use kinfolio_node::{Node, Positions};
 use crate::Backup;
 use crate::local::LocalFile;
 
-/// Saves this backup as the backup of the library in `root`, if a pending edit has chosen a backup. So may an edit
-/// that is missing.
-pub(super) async fn keep(
+/// Saves `store` as the backup of the library in `root`, if a pending edit chooses a backup. With `has_gap` it is
+/// always saved, because a lost edit may have chosen it.
+pub(super) async fn save_if_undecided(
     root: &Path,
     node: &Node,
     store: &BackupStore,
     has_gap: bool,
 ) -> Result<()> {
-    let chooses = |edit| matches!(edit, LibraryEdit::Settings(change) if change.backup.is_some());
+    let chooses_backup =
+        |edit| matches!(edit, LibraryEdit::Settings(change) if change.backup.is_some());
     let mut is_chosen = has_gap;
     for stored in node
         .waiting(Positions::new())
@@ -33,13 +37,13 @@ pub(super) async fn keep(
         let batch = stored
             .read()
             .map_err(|error| LibraryError::Node(node.unreadable_batch(error)))?;
-        is_chosen |= library_edits(&batch).any(chooses);
+        is_chosen |= library_edits(&batch).any(chooses_backup);
     }
     let choice = is_chosen.then(|| (store.to_string(), store.is_encrypted()));
-    LocalFile::read(root).change(|local| local.restored_from = choice)
+    LocalFile::read(root).update(|local| local.restored_from = choice)
 }
 
-/// Makes that backup the household's, once this device has made its first change.
+/// The worker that writes the saved choice into the household's settings, after this device's first change.
 pub(crate) struct RecordingBackupChoice;
 
 impl Worker<Backup> for RecordingBackupChoice {
@@ -48,7 +52,7 @@ impl Worker<Backup> for RecordingBackupChoice {
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
-        let _alone = backup.state.choosing.lock().await;
+        let _guard = backup.state.settings_lock.lock().await;
         if let Some((address, is_encrypted)) = backup.connection().local().get().restored_from
             && backup.may_record()
         {
@@ -65,7 +69,7 @@ impl Worker<Backup> for RecordingBackupChoice {
             backup
                 .connection()
                 .local()
-                .change(|local| local.restored_from = None)?;
+                .update(|local| local.restored_from = None)?;
         }
         Ok(Next::Change)
     }

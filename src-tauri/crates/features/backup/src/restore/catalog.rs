@@ -1,6 +1,8 @@
-//! Builds the catalogue while the ledger is restored: from a checkpoint in the backup and the
-//! blocks after it, or from all blocks if no checkpoint can be used. The checkpoint is not verified
-//! here. The library does that after it is opened, as with a checkpoint from another device.
+//! Builds the catalogue while `restore/ledger.rs` is still downloading blocks. It starts from a checkpoint in the
+//! backup and applies the later blocks, or applies all blocks if no checkpoint can be used.
+//!
+//! A checkpoint is only compared with the hash of its last block here. The library verifies its contents after it is
+//! opened, as it does with a checkpoint from another device.
 
 use std::{fs, io};
 
@@ -17,7 +19,7 @@ use kinfolio_search::Index;
 use tokio::sync::watch;
 use tokio::task::{JoinHandle, spawn_blocking};
 
-use super::ledger::Come;
+use super::ledger::ChainProgress;
 use crate::checkpoint_manifest::{CheckpointManifest, last_manifest, read_manifest};
 
 /// Most blocks applied in one transaction.
@@ -27,30 +29,31 @@ const BLOCKS_PER_STEP: usize = 64;
 const TRIED_MAX: u64 = 2;
 
 /// A catalogue that includes the whole restored ledger.
-pub(super) struct Made {
+pub(super) struct BuiltCatalog {
     pub(super) catalog: Catalog,
-    /// Whether it is based on a checkpoint that is not verified yet.
-    pub(super) is_given: bool,
+    /// Whether the catalogue is based on a checkpoint, which is not verified yet.
+    pub(super) is_from_checkpoint: bool,
 }
 
-/// Builds the catalogue from all restored blocks until no more arrive. If a checkpoint saves time,
-/// this also builds most of the search index.
-pub(super) async fn make(
+/// Builds the catalogue from `restored`, until the sender of `progress` is dropped. If a checkpoint is used, this also
+/// builds most of the search index.
+pub(super) async fn build(
     layout: &Layout,
     store: &BackupStore,
-    taken: &RestoredBlocks,
-    mut come: watch::Receiver<Come>,
-) -> Result<Made> {
-    let begun = come.wait_for(Option::is_some).await;
-    let household = begun.ok().and_then(|begun| *begun);
+    restored: &RestoredBlocks,
+    mut progress: watch::Receiver<ChainProgress>,
+) -> Result<BuiltCatalog> {
+    // The first block names the household, which a checkpoint must match.
+    let first = progress.wait_for(Option::is_some).await;
+    let household = first.ok().and_then(|first| *first);
     if let Some((household, _)) = household
-        && let Some(manifest) = given(layout, store, household).await
+        && let Some(manifest) = load_checkpoint(layout, store, household).await
     {
-        match on_top(layout, &manifest, taken, come.clone()).await {
+        match catch_up(layout, &manifest, restored, progress.clone()).await {
             Ok(catalog) => {
-                return Ok(Made {
+                return Ok(BuiltCatalog {
                     catalog,
-                    is_given: true,
+                    is_from_checkpoint: true,
                 });
             }
             Err(error) => {
@@ -60,16 +63,16 @@ pub(super) async fn make(
         }
     }
     let catalog = Catalog::open(&layout.catalog())?;
-    follow(&catalog, taken, come).await?;
-    Ok(Made {
+    follow(&catalog, restored, progress).await?;
+    Ok(BuiltCatalog {
         catalog,
-        is_given: false,
+        is_from_checkpoint: false,
     })
 }
 
-/// The manifest of the checkpoint that the catalogue was created from. `None` if no checkpoint can be
-/// used; then there is no catalogue.
-async fn given(
+/// Creates the catalogue from the latest usable checkpoint, and returns its manifest. `None` if no checkpoint can be
+/// used, and no catalogue exists then.
+async fn load_checkpoint(
     layout: &Layout,
     store: &BackupStore,
     household: HouseholdId,
@@ -90,7 +93,7 @@ async fn given(
     None
 }
 
-/// Creates the catalogue from a checkpoint.
+/// Downloads the checkpoint `number` into the catalogue's folder.
 async fn fetch(
     layout: &Layout,
     store: &BackupStore,
@@ -103,7 +106,7 @@ async fn fetch(
     if manifest.household != household {
         return Err(damaged("it belongs to another household"));
     }
-    if !manifest.is_legible() {
+    if !manifest.is_readable() {
         let found = manifest.format;
         return Err(LibraryError::Checkpoint(CheckpointError::Format { found }));
     }
@@ -118,23 +121,22 @@ async fn fetch(
     Ok(manifest)
 }
 
-/// Brings a checkpoint's catalogue to the end of the ledger. Returns an error if the checkpoint
-/// turns out to be wrong.
-async fn on_top(
+/// Applies the blocks after a checkpoint to its catalogue. Fails if the checkpoint's last block is not in the ledger.
+async fn catch_up(
     layout: &Layout,
     manifest: &CheckpointManifest,
-    taken: &RestoredBlocks,
-    mut come: watch::Receiver<Come>,
+    restored: &RestoredBlocks,
+    mut progress: watch::Receiver<ChainProgress>,
 ) -> Result<Catalog> {
     let catalog = Catalog::open(&layout.catalog())?;
     let index = index(layout, &catalog);
     let followed = async {
         let height = manifest.tip.height;
-        // If the ledger ends below it, this block does not exist.
-        let _ = come
-            .wait_for(|come| come.is_some_and(|(_, now)| now >= height))
+        // The wait fails if the ledger ends below the checkpoint. The comparison below then finds no block.
+        let _ = progress
+            .wait_for(|state| state.is_some_and(|(_, now)| now >= height))
             .await;
-        let blocks = taken.blocks(height, 1).map_err(LibraryError::Node)?;
+        let blocks = restored.blocks(height, 1).map_err(LibraryError::Node)?;
         let is_ours = blocks
             .first()
             .is_some_and(|block| block.hash() == manifest.tip.hash);
@@ -142,9 +144,9 @@ async fn on_top(
             let why = "its last block differs from the ledger's";
             return Err(LibraryError::Checkpoint(CheckpointError::Damaged(why)));
         }
-        follow(&catalog, taken, come).await
+        follow(&catalog, restored, progress).await
     };
-    // Wait for the index to finish before its source data is deleted.
+    // The index is awaited even after an error, because the caller then deletes the folders that it uses.
     let (followed, indexed) = tokio::join!(followed, index);
     followed?;
     if let Err(error) = indexed.map_err(|_| LibraryError::Closing)? {
@@ -153,7 +155,7 @@ async fn on_top(
     Ok(catalog)
 }
 
-/// Builds the search index for the catalogue's current state.
+/// Starts to build the search index for the catalogue's current state.
 fn index(layout: &Layout, catalog: &Catalog) -> JoinHandle<Result<()>> {
     let folder = layout.index();
     let catalog = catalog.clone();
@@ -166,14 +168,14 @@ fn index(layout: &Layout, catalog: &Catalog) -> JoinHandle<Result<()>> {
 /// Applies blocks as they arrive, until there are no more.
 async fn follow(
     catalog: &Catalog,
-    taken: &RestoredBlocks,
-    mut come: watch::Receiver<Come>,
+    restored: &RestoredBlocks,
+    mut progress: watch::Receiver<ChainProgress>,
 ) -> Result<()> {
     loop {
-        let is_over = come.changed().await.is_err();
+        let is_over = progress.changed().await.is_err();
         let catalog = catalog.clone();
-        let taken = taken.clone();
-        spawn_blocking(move || apply(&catalog, &taken)).await??;
+        let restored = restored.clone();
+        spawn_blocking(move || apply(&catalog, &restored)).await??;
         if is_over {
             return Ok(());
         }
@@ -181,10 +183,10 @@ async fn follow(
 }
 
 /// Applies all blocks that have arrived.
-fn apply(catalog: &Catalog, taken: &RestoredBlocks) -> Result<()> {
+fn apply(catalog: &Catalog, restored: &RestoredBlocks) -> Result<()> {
     loop {
         let next = catalog.height().map_or(0, |height| height + 1);
-        let blocks = taken.blocks(next, BLOCKS_PER_STEP);
+        let blocks = restored.blocks(next, BLOCKS_PER_STEP);
         let blocks = blocks.map_err(LibraryError::Node)?;
         if blocks.is_empty() {
             return Ok(());

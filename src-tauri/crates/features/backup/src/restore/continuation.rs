@@ -1,21 +1,23 @@
-//! If several devices are restored from the same backup, only one of them may continue the
-//! household: the first one whose epoch is recorded in the backup. Later ones get an error that
-//! names it.
+//! Decides whether a restored device may continue the household. The node asks [`ContinuationCheck`] before the
+//! device's first change, which starts an epoch and makes the device the only member.
 //!
-//! A restored device also may not continue while another device still writes to the ledger that it
-//! would leave. That device is not lost.
+//! Two devices that both continue would have two ledgers, whose links, tokens and settings drift apart. So the change
+//! is refused in two cases:
 //!
-//! Epochs that the backup already listed when this device was restored do not count. The user who
-//! restores again, after a restored device is lost too, knows about those.
+//! - Another device has written to the old ledger since the restore, so that device is not lost. For example, somebody
+//!   tries a restore on a laptop while the family's PC is still in use.
+//! - Another device has recorded an epoch in the backup since the restore. Of several devices that were restored from
+//!   one backup, the first to record its epoch wins.
+//!
+//! Epochs that the backup listed at the time of the restore do not count. A person who restores again, after a restored
+//! device was lost too, knows about those.
 
 use std::io;
 use std::path::{Path, PathBuf};
 
-use kinfolio_backup_branches::joining::news::gone_on;
-use kinfolio_backup_branches::segments::intact;
-use kinfolio_backup_branches::{
-    Entry, Part, What, create as create_epoch, entries_at as epochs_at,
-};
+use kinfolio_backup_branches::joining::news::continued_elsewhere;
+use kinfolio_backup_branches::segments::intact_copies;
+use kinfolio_backup_branches::{BranchRange, Entry, EntryKind, create_entry, epoch_entries_at};
 use kinfolio_backup_store::{BackupStore, LedgerFile};
 use kinfolio_core::error::{LibraryError, Result, node_error};
 use kinfolio_core::folder::layout::Layout;
@@ -24,12 +26,12 @@ use kinfolio_node::{
 };
 
 use super::{RestoreError, RestoreMode};
-use crate::keys::seal_of;
+use crate::keys::seal_for;
 use crate::marker::DiskError;
-use crate::origin::{Noted, name};
+use crate::origin::{OriginRecord, name_from_marker};
 use crate::segment_position::last_segment;
 
-/// Checks with the backup that the library in `root` was restored from.
+/// Asks the backup that a library was restored from whether the library may start its epoch.
 pub struct ContinuationCheck {
     root: PathBuf,
 }
@@ -42,54 +44,56 @@ impl ContinuationCheck {
         }
     }
 
+    /// Records `new_epoch` in the backup, or says why this device may not start it.
     async fn reserve(&self, new_epoch: NewEpoch) -> Result<(), PermissionError> {
-        let noted = Noted::read(&Layout::new(&self.root)).ok().flatten();
-        match noted {
-            Some(noted) if noted.mode == RestoreMode::LookOnly => {
+        let record = OriginRecord::read(&Layout::new(&self.root)).ok().flatten();
+        match record {
+            Some(record) if record.mode == RestoreMode::LookOnly => {
                 return Err(PermissionError::Refused(RestoreError::ReadOnly.to_string()));
             }
             // A newly founded household has no ledger there that it could leave.
-            Some(noted) if noted.height == Height::MAX => return Ok(()),
+            Some(record) if record.height == Height::MAX => return Ok(()),
             _ => {}
         }
-        let unasked = |error: LibraryError| {
+        let unavailable = |error: LibraryError| {
             PermissionError::Unavailable(format!(
                 "cannot check whether another device has already continued this household, because the backup that this device was restored from fails: {error}. Nothing was changed. If that backup is permanently gone, run `kinfolio devices recover` to continue without this check"
             ))
         };
-        let (noted, store) = self.open(new_epoch.household).await.map_err(unasked)?;
-        let since = written_since(&noted, &store, &new_epoch).await;
-        if let Some(height) = since.map_err(unasked)? {
+        let (record, store) = self.open(new_epoch.household).await.map_err(unavailable)?;
+        let since = written_since(&record, &store, &new_epoch).await;
+        if let Some(height) = since.map_err(unavailable)? {
             return Err(PermissionError::Refused(format!(
                 "another device of this household is still in use: it has saved changes since this one was restored (up to block {height}). Nothing was changed here, because there would be two ledgers. To use this PC with it, run `kinfolio invite` there and `kinfolio join` here, in an empty folder. If that device is lost by now, run `kinfolio devices recover` here"
             )));
         }
-        let other = first_other(&noted, &store, &new_epoch).await;
-        match other.map_err(unasked)? {
+        let other = record_epoch_if_first(&record, &store, &new_epoch).await;
+        match other.map_err(unavailable)? {
             None => Ok(()),
-            Some(other) => Err(PermissionError::Refused(gone_on(&other.name))),
+            Some(other) => Err(PermissionError::Refused(continued_elsewhere(&other.name))),
         }
     }
 
-    async fn open(&self, household: HouseholdId) -> Result<(Noted, BackupStore)> {
+    /// Opens the backup of the restore. Another disk at its address is refused, because it would lack the other epochs.
+    async fn open(&self, household: HouseholdId) -> Result<(OriginRecord, BackupStore)> {
         let layout = Layout::new(&self.root);
-        let Some(noted) = Noted::read(&layout)? else {
+        let Some(record) = OriginRecord::read(&layout)? else {
             let gone = io::ErrorKind::NotFound.into();
             return Err(LibraryError::io("read", &layout.restored_from(), gone));
         };
         let seal = || match recovery_key(&self.root) {
-            Ok(key) => Ok(seal_of(&key)),
+            Ok(key) => Ok(seal_for(&key)),
             Err(error) => Err(node_error(&self.root, error)),
         };
-        let store = noted.open(&self.root, household, seal).await?;
-        if name(&store)
+        let store = record.open(&self.root, household, seal).await?;
+        if name_from_marker(&store)
             .await?
-            .is_some_and(|name| !noted.is_disk(&name))
+            .is_some_and(|name| !record.is_disk(&name))
         {
-            let store = store.to_string();
-            return Err(DiskError::OtherOrigin { store }.into());
+            let backup = store.to_string();
+            return Err(DiskError::OtherOrigin { backup }.into());
         }
-        Ok((noted, store))
+        Ok((record, store))
     }
 }
 
@@ -99,20 +103,19 @@ impl RestorePermission for ContinuationCheck {
     }
 }
 
-/// The last block that another device has written since the restore to the ledger that this device
-/// would leave.
+/// The last block of the branch that this device would leave, if that branch has grown since the restore.
 async fn written_since(
-    noted: &Noted,
+    record: &OriginRecord,
     store: &BackupStore,
     new_epoch: &NewEpoch,
 ) -> Result<Option<Height>> {
-    let line = Part {
-        line: new_epoch.before,
+    let range = BranchRange {
+        branch: new_epoch.before,
         from: 0,
         to: None,
     };
-    let last = match last_segment(store, &line, None).await? {
-        Some(last) => intact(store, &line, last, false)
+    let last = match last_segment(store, &range, None).await? {
+        Some(last) => intact_copies(store, &range, last, false)
             .await?
             .unwrap_or_default()
             .pop(),
@@ -120,46 +123,48 @@ async fn written_since(
     };
     let height = last.map_or(0, |last| last.end().saturating_sub(1));
     let height = height.max(new_epoch.fork);
-    Ok((height > noted.height).then_some(height))
+    Ok((height > record.height).then_some(height))
 }
 
-/// Records this epoch in the backup, unless another device has recorded one since the restore. Then
-/// returns that one.
-async fn first_other(
-    noted: &Noted,
+/// Records `new_epoch` in the backup. If another device has recorded an epoch since the restore, this returns that
+/// device's entry instead.
+async fn record_epoch_if_first(
+    record: &OriginRecord,
     store: &BackupStore,
     new_epoch: &NewEpoch,
 ) -> Result<Option<Entry>> {
-    let mut number = noted.told;
+    let mut number = record.epoch_entries;
     let device = new_epoch.member.id.to_string();
     let own = Entry {
         household: new_epoch.household.to_string(),
         epoch: new_epoch.epoch.to_string(),
         device: device.clone(),
         name: new_epoch.member.name.clone(),
-        what: What::EpochStart {
-            before: new_epoch.before.map(|before| before.to_string()),
+        kind: EntryKind::EpochStart {
+            parent: new_epoch.before.map(|parent| parent.to_string()),
             fork: new_epoch.fork,
             by: device.clone(),
             restored: true,
         },
     };
-    let is_rival = |told: &&Entry| {
-        let begun = matches!(&told.what, What::EpochStart { by, .. } if *by != device);
-        begun && told.household == own.household
+    let is_competing = |entry: &&Entry| {
+        let is_by_other = matches!(&entry.kind, EntryKind::EpochStart { by, .. } if *by != device);
+        is_by_other && entry.household == own.household
     };
     loop {
-        let told = epochs_at(store, number).await?;
-        // Without conditional writes, the other's entry may stand beside this device's.
-        if let Some(rival) = told.iter().find(is_rival) {
-            return Ok(Some(rival.clone()));
+        let entries = epoch_entries_at(store, number).await?;
+        // Without conditional writes, the other device's entry may have the same number as this device's.
+        if let Some(competing) = entries.iter().find(is_competing) {
+            return Ok(Some(competing.clone()));
         }
-        if told == std::slice::from_ref(&own) {
+        // An earlier attempt has recorded this epoch already.
+        if entries == std::slice::from_ref(&own) {
             return Ok(None);
         }
-        if !told.is_empty() {
+        // If the number is free but another device takes it first, the loop reads that device's entry.
+        if !entries.is_empty() {
             number += 1;
-        } else if create_epoch(store, LedgerFile::Epoch(number), &own).await? {
+        } else if create_entry(store, LedgerFile::Epoch(number), &own).await? {
             return Ok(None);
         }
     }

@@ -1,14 +1,17 @@
-//! What a restore does about a gap in the backup. A gap can contain a hiding, a purge or a revocation. So links and
-//! tokens are revoked until a person confirms them, and originals without a record come back hidden.
+//! The edits that a restore adds when a part of the ledger is lost in the backup.
 //!
-//! The restored device is no member before its first change. It therefore carries these edits as pending copies, like
-//! the adopted ones.
+//! The lost blocks may have hidden a photo or revoked a link. If the restore just went on, a visitor with a revoked
+//! link could see the album again. So all links and tokens are revoked until a person confirms them, and originals
+//! without a record come back hidden. Photos that were purged behind the gap are hidden, and purged again later.
+//!
+//! The restored device is no member before its first change, so it cannot write edits of its own. It adds these edits
+//! as pending copies by [`RESTORE_AUTHOR`], like adopted edits.
 
 use std::collections::BTreeSet;
 use std::path::Path;
 
 use bytes::Bytes;
-use kinfolio_backup_branches::joining::{RESTORE, empty_copy, has};
+use kinfolio_backup_branches::joining::{RESTORE_AUTHOR, empty_copy, ledger_has};
 use kinfolio_catalog::album::AlbumSetting;
 use kinfolio_catalog::{FileHash, LibraryEdit, PhotoChange, SettingsChange, View};
 use kinfolio_core::error::{LibraryError, Result};
@@ -24,53 +27,59 @@ use sha2::{Digest, Sha256};
 
 use crate::Backup;
 
-/// What is left to do after a restore with a gap.
+/// What is left to do after a restore with a gap, in `after-gap.json`.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
-struct Left {
+struct Remaining {
     /// The edits, in hexadecimal, that bring back links, tokens and the settings from behind the gap.
     access: Vec<String>,
-    /// The photos that were purged behind the gap. A copy cannot do that.
+    /// The photos that were purged behind the gap. An adopted copy cannot purge, so [`RepeatingPurges`] does that.
     purges: BTreeSet<FileHash>,
 }
 
-fn file(root: &Path) -> StateFile<Left> {
+fn file(root: &Path) -> StateFile<Remaining> {
     StateFile::json(root.join("after-gap.json"))
 }
 
-fn left(root: &Path) -> Left {
+fn read_remaining(root: &Path) -> Remaining {
     file(root).read_cache().unwrap_or_default()
 }
 
-/// Where an edit of the restore goes among its others.
+/// Where an edit of the restore is ordered among the other edits.
 #[derive(Clone, Copy)]
-pub(super) enum Turn {
-    /// Before all adopted edits, which may name what it adds.
+pub(super) enum EditOrder {
+    /// Before all adopted edits, because they may refer to the photo that it adds.
     First = 1,
-    /// After the purges in the chain.
+    /// After the restored blocks, and so after the purges in them.
     AfterChain,
     /// After all adopted edits.
     Last,
 }
 
-fn first_edit(turn: Turn, nonce: u64) -> EditId {
-    let counter = turn as u64;
+/// The id of the first edit in a batch of the restore. The order is the incarnation's counter, so the values must stay.
+fn first_edit(order: EditOrder, nonce: u64) -> EditId {
+    let counter = order as u64;
     EditId {
-        device: RESTORE,
+        device: RESTORE_AUTHOR,
         incarnation: Incarnation { counter, nonce },
         seq: 0,
     }
 }
 
-/// Adds edits of the restore to the pending ones that `view` shows.
-pub(super) async fn add(node: &Node, view: &View, turn: Turn, edits: Vec<Bytes>) -> Result<()> {
-    let first = first_edit(turn, u64::from_le_bytes(random()));
-    let (base, mut seen) = match turn {
-        Turn::First => (0, Vec::new()),
-        Turn::AfterChain => (node.tip().height, Vec::new()),
-        Turn::Last => (node.tip().height, view.last_pending_edits()?),
+/// Adds `edits` to the ledger as a pending copy. `view` shows the pending edits that they may have to follow.
+pub(super) async fn add(
+    node: &Node,
+    view: &View,
+    order: EditOrder,
+    edits: Vec<Bytes>,
+) -> Result<()> {
+    let first = first_edit(order, u64::from_le_bytes(random()));
+    let (base, mut seen) = match order {
+        EditOrder::First => (0, Vec::new()),
+        EditOrder::AfterChain => (node.tip().height, Vec::new()),
+        EditOrder::Last => (node.tip().height, view.last_pending_edits()?),
     };
-    seen.retain(|edit| edit.device != RESTORE);
+    seen.retain(|edit| edit.device != RESTORE_AUTHOR);
     seen.truncate(MEMBERS_MAX - 1);
     seen.push(first);
     let copy = Batch::unsigned_copy(first, base, seen, edits);
@@ -78,54 +87,62 @@ pub(super) async fn add(node: &Node, view: &View, turn: Turn, edits: Vec<Bytes>)
     Ok(())
 }
 
-/// Marks gaps as answered. Each has a text that identifies it, and a sentence. Returns the sentences of those that no
-/// earlier restore of this history has answered.
-pub(super) async fn keep_new(node: &Node, gaps: Vec<(String, Message)>) -> Result<Vec<Message>> {
+/// Marks gaps as handled in the ledger, and returns the messages of those that no earlier restore of this history has
+/// handled. Each gap comes with a text that identifies it.
+pub(super) async fn mark_handled(
+    node: &Node,
+    gaps: Vec<(String, Message)>,
+) -> Result<Vec<Message>> {
+    // A mark is an empty edit whose id is made from the hash of the identifying text.
     let mark = |(identity, _): &(String, Message)| {
         let [a, b, c, d, e, f, g, h, ..]: [u8; 32] = Sha256::digest(identity).into();
-        first_edit(Turn::First, u64::from_le_bytes([a, b, c, d, e, f, g, h]))
+        first_edit(
+            EditOrder::First,
+            u64::from_le_bytes([a, b, c, d, e, f, g, h]),
+        )
     };
     let marks = Vec::from_iter(gaps.iter().map(mark));
-    let known = has(node, marks.iter().copied().map(EditRange::of).collect()).await?;
+    let known = ledger_has(node, marks.iter().copied().map(EditRange::of).collect()).await?;
     let copies = BTreeSet::from_iter(marks).into_iter();
     let adopted = node
         .adopt(copies.map(|mark| empty_copy(mark, Vec::new())).collect())
         .await;
     adopted.map_err(LibraryError::Submit)?;
-    let mut sentences = Vec::new();
-    for ((_, sentence), is_known) in gaps.into_iter().zip(known) {
-        if !is_known && !sentences.contains(&sentence) {
-            sentences.push(sentence);
+    let mut messages = Vec::new();
+    for ((_, message), is_known) in gaps.into_iter().zip(known) {
+        if !is_known && !messages.contains(&message) {
+            messages.push(message);
         }
     }
-    Ok(sentences)
+    Ok(messages)
 }
 
-/// Revokes all links and tokens, and hides the photos that were `purged` behind the gap. `later` are the settings
-/// from there. Returns whether there is anything to confirm.
+/// Revokes all links and tokens, hides the photos that were `purged` behind the gap, and saves the edits that
+/// [`resume_access`] writes. `later` are the changes of settings behind the gap. Returns whether there is anything to
+/// confirm.
 pub(super) async fn close_access(
     (root, node): (&Path, &Node),
     view: &View,
     purged: BTreeSet<FileHash>,
     later: Vec<SettingsChange>,
 ) -> Result<bool> {
-    let mut off = SettingsChange::default();
-    let mut on = SettingsChange::default();
+    let mut revoke = SettingsChange::default();
+    let mut grant = SettingsChange::default();
     for (hash, (token, _)) in view.tokens()? {
-        off.tokens.insert(hash, None);
-        on.tokens.insert(hash, Some(token));
+        revoke.tokens.insert(hash, None);
+        grant.tokens.insert(hash, Some(token));
     }
     for (name, album) in view.albums()? {
-        for (hash, connection) in album.links {
-            off.albums
-                .push((name.clone(), AlbumSetting::BackupConnection(hash, None)));
-            on.albums.push((
-                name.clone(),
-                AlbumSetting::BackupConnection(hash, Some(connection)),
-            ));
+        for (hash, link) in album.links {
+            revoke
+                .albums
+                .push((name.clone(), AlbumSetting::Link(hash, None)));
+            grant
+                .albums
+                .push((name.clone(), AlbumSetting::Link(hash, Some(link))));
         }
     }
-    // These belong to the devices and the backup of that time.
+    // These settings belong to the devices and the backup of that time, so they do not come back.
     let later = later.into_iter().map(|change| SettingsChange {
         backup: None,
         backup_encrypted: None,
@@ -136,7 +153,7 @@ pub(super) async fn close_access(
     let encode = |change: SettingsChange| {
         (change != SettingsChange::default()).then(|| LibraryEdit::Settings(change).encode())
     };
-    let access = [on].into_iter().chain(later).filter_map(encode);
+    let access = [grant].into_iter().chain(later).filter_map(encode);
     let access: Vec<_> = access.map(hex::encode).collect();
     let change = PhotoChange {
         hidden: Some(true),
@@ -144,27 +161,27 @@ pub(super) async fn close_access(
     };
     let photos = Vec::from_iter(purged.iter().copied());
     let hiding = kinfolio_core::writing::submit::payloads(&photos, &change, Default::default());
-    let edits: Vec<_> = encode(off).into_iter().chain(hiding).collect();
+    let edits: Vec<_> = encode(revoke).into_iter().chain(hiding).collect();
 
     let is_paused = !access.is_empty();
-    file(root).write(&Left {
+    file(root).write(&Remaining {
         access,
         purges: purged,
     })?;
     if !edits.is_empty() {
-        add(node, view, Turn::Last, edits).await?;
+        add(node, view, EditOrder::Last, edits).await?;
     }
     Ok(is_paused)
 }
 
-/// The photos that were purged behind the gap, while the restored ledger does not say so.
+/// The photos that were purged behind the gap, until [`RepeatingPurges`] has purged them again.
 pub(super) fn purges(root: &Path) -> BTreeSet<FileHash> {
-    left(root).purges
+    read_remaining(root).purges
 }
 
 /// Whether a restore has switched links and tokens off, and nobody has confirmed them since.
 pub fn is_access_paused(backup: &Backup) -> bool {
-    !left(backup.layout().root()).access.is_empty()
+    !read_remaining(backup.layout().root()).access.is_empty()
 }
 
 /// Switches the links and tokens on again that a restore has switched off. Returns whether there were any.
@@ -172,21 +189,21 @@ pub fn is_access_paused(backup: &Backup) -> bool {
 /// # Errors
 /// The ledger cannot write.
 pub async fn resume_access(backup: &Backup) -> Result<bool> {
-    let _alone = backup.state.choosing.lock().await;
+    let _guard = backup.state.settings_lock.lock().await;
     let root = backup.layout().root();
-    let mut left = left(root);
-    let edits = std::mem::take(&mut left.access).into_iter();
+    let mut remaining = read_remaining(root);
+    let edits = std::mem::take(&mut remaining.access).into_iter();
     let edits = Vec::from_iter(edits.filter_map(|edit| hex::decode(edit).ok().map(Bytes::from)));
     if edits.is_empty() {
         return Ok(false);
     }
     send(backup, edits).await?;
-    file(root).write(&left)?;
+    file(root).write(&remaining)?;
     Ok(true)
 }
 
-/// Repeats the purges from behind the gap, once this device has made its first change. As any purge, that affects
-/// only photos in the trash.
+/// The worker that repeats the purges from behind the gap, after this device's first change. Like any purge, that
+/// affects only photos in the trash.
 pub(crate) struct RepeatingPurges;
 
 impl Worker<Backup> for RepeatingPurges {
@@ -195,25 +212,26 @@ impl Worker<Backup> for RepeatingPurges {
     const TRIGGERS: &'static [worker::Trigger] = &[worker::Trigger::Household];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
-        let _alone = backup.state.choosing.lock().await;
+        let _guard = backup.state.settings_lock.lock().await;
         let root = backup.layout().root();
-        let mut left = left(root);
-        if left.purges.is_empty() {
+        let mut remaining = read_remaining(root);
+        if remaining.purges.is_empty() {
             return Ok(Next::Done);
         }
         if !backup.may_record() {
             return Ok(Next::Change);
         }
-        // The purge must have seen the adopted edits, or they would keep these photos.
+        // The purge must come after the adopted edits are decided. Otherwise those would count as concurrent work, and
+        // keep the photos.
         let mut pending = backup.node().watch_pending();
         let decided = pending.wait_for(|batches| *batches == 0);
         let decided = kinfolio_environment::activity::idle(decided).await;
         decided.map(drop).map_err(|_| LibraryError::Closing)?;
-        let photos = Vec::from_iter(std::mem::take(&mut left.purges));
+        let photos = Vec::from_iter(std::mem::take(&mut remaining.purges));
         for photos in photos.chunks(PHOTOS_PER_PAYLOAD).map(<[_]>::to_vec) {
             send(backup, vec![LibraryEdit::Purged { photos }.encode()]).await?;
         }
-        file(root).write(&left)?;
+        file(root).write(&remaining)?;
         Ok(Next::Done)
     }
 }

@@ -1,12 +1,15 @@
-//! Restores the chain from the backup: its segments in order, with some read ahead, and the last block, which may
-//! exist only in the backup's vote. It ends before the first block that is missing or does not fit.
+//! Restores the chain from the backup's segments, in order, with some segments read ahead. The very last block may
+//! exist only in the backup's vote, and is taken from there.
+//!
+//! The chain ends before the first block that is missing or does not fit. That is no error: `salvage` adopts the edits
+//! in the later blocks. If even the first block is lost, a new household is founded for them.
 
 use std::path::Path;
 
 use futures_util::{StreamExt, stream};
 use kinfolio_backup_branches::joining::Gap;
-use kinfolio_backup_branches::segments::{self, SegmentError, following, intact};
-use kinfolio_backup_branches::{Part, as_store_error, store_error};
+use kinfolio_backup_branches::segments::{self, SegmentError, intact_copies, next_existing};
+use kinfolio_backup_branches::{BranchRange, as_store_error, store_error};
 use kinfolio_backup_store::BackupStore;
 use kinfolio_core::error::{LibraryError, Result, node_error};
 use kinfolio_messages::Message;
@@ -15,56 +18,58 @@ use tokio::sync::watch;
 
 use super::RestoreError;
 
-/// Segments read ahead. In the worst case, each is as large as a block can be.
-const AHEAD: usize = 8;
+/// So many segments are read ahead. In the worst case, each is as large as a block can be.
+const READ_AHEAD: usize = 8;
 
 /// The name of a household whose first block is lost.
 const NAMELESS: &str = "Restored photos";
 
-/// The progress of the restore: the household and the current height. `None` at first.
-pub(super) type Come = Option<(HouseholdId, Height)>;
+/// How far the chain is restored: the household and the height of the last block. `None` before the first block.
+pub(super) type ChainProgress = Option<(HouseholdId, Height)>;
 
-/// How far the chain was restored.
+/// The restored chain.
 #[derive(Default)]
 pub(super) struct Chain {
-    /// Its parts. It has none if its first block is lost.
-    pub(super) parts: Vec<Part>,
-    /// Where and why it ends early: the branch, the segment and a sentence.
+    /// The ranges that were restored. Empty if the first block is lost.
+    pub(super) ranges: Vec<BranchRange>,
+    /// Where and why the chain ends early: the name of the branch, the number of the segment, and a message.
     pub(super) stop: Option<((String, u64), Message)>,
-    /// Messages about the branches that it leaves, and about its last block.
+    /// Sentences for people about branches that the chain leaves, and about its first and last block.
     pub(super) notes: Vec<String>,
 }
 
-/// Builds the ledger from the backup's segments, along the parts that lead to the newest branch, and reports each
-/// step to `come`.
+/// Restores the blocks of `ranges`, which lead to the newest branch. After each segment, it tells `announce` the height
+/// and `progress` the number of blocks.
 pub(super) async fn restore(
     root: &Path,
-    (store, parts): (&BackupStore, &[Part]),
+    (store, ranges): (&BackupStore, &[BranchRange]),
     mut restoring: Restoring,
-    come: watch::Sender<Come>,
+    announce: watch::Sender<ChainProgress>,
     progress: &(dyn Fn(u64) + Sync),
 ) -> Result<(Restoring, Chain)> {
     let mut chain = Chain::default();
-    for part in parts {
+    for range in ranges {
         let end;
-        (restoring, end) = stretch(root, (store, part), restoring, &come, progress).await?;
+        (restoring, end) =
+            restore_range(root, (store, range), restoring, &announce, progress).await?;
         let next = restoring.next();
-        chain.parts.extend((next > part.from).then_some(*part));
+        chain.ranges.extend((next > range.from).then_some(*range));
         if let End::Gap(number) = end {
-            let sentence = Gap::Lost(next, None).in_words(&part.name(), number);
-            chain.stop = Some(((part.name(), number), sentence));
+            let message = Gap::Lost(next, None).describe(&range.name(), number);
+            chain.stop = Some(((range.name(), number), message));
             break;
         }
-        if let (Some(to), End::GoesOn) = (part.to, end) {
+        if let (Some(to), End::Continued) = (range.to, end) {
             chain.notes.push(format!(
                 "the household's earlier ledger continued after block {to}, where this one branches off"
             ));
         }
     }
-    if let Some(last) = chain.parts.last_mut() {
+    // The chain goes on from its last range, even if a gap has kept it from reaching the next epoch.
+    if let Some(last) = chain.ranges.last_mut() {
         last.to = None;
     }
-    if chain.parts.is_empty() {
+    if chain.ranges.is_empty() {
         let founded = restoring.found_anew(NAMELESS);
         founded.map_err(|error| node_error(root, error))?;
         chain.notes.push(
@@ -78,13 +83,13 @@ pub(super) async fn restore(
             .extend(take_voted(root, store, &mut restoring).await?);
     }
     let height = restoring.next().checked_sub(1);
-    come.send_replace(restoring.household().zip(height));
+    announce.send_replace(restoring.household().zip(height));
     progress(restoring.next());
     Ok((restoring, chain))
 }
 
-/// Adds the block after the last segment if the backup's vote shows that it was decided. Otherwise
-/// returns a message about what may be missing.
+/// Adds the block after the last segment, if the backup's vote shows that it was decided. Returns a sentence if that
+/// block may have been decided but cannot be restored.
 async fn take_voted(
     root: &Path,
     store: &BackupStore,
@@ -109,72 +114,82 @@ async fn take_voted(
     )))
 }
 
-/// How a part ends.
+/// How the restore of one range has ended.
 #[derive(Clone, Copy)]
 enum End {
-    /// With the last block of its branch.
+    /// The range is complete, and its branch has no further blocks.
     Whole,
-    /// Its branch has further blocks.
-    GoesOn,
+    /// The range is complete, and other devices have continued its branch.
+    Continued,
     /// No copy of the segment with this number continues the chain.
     Gap(u64),
 }
 
-/// Adds the blocks of one part.
-async fn stretch(
+/// Restores the blocks of one range.
+async fn restore_range(
     root: &Path,
-    (store, part): (&BackupStore, &Part),
+    (store, range): (&BackupStore, &BranchRange),
     mut restoring: Restoring,
-    come: &watch::Sender<Come>,
+    announce: &watch::Sender<ChainProgress>,
     progress: &(dyn Fn(u64) + Sync),
 ) -> Result<(Restoring, End)> {
     let segments = stream::iter(0..).map(|number| async move {
-        let read = intact(store, part, number, true).await;
+        let read = intact_copies(store, range, number, true).await;
         (number, read)
     });
-    let mut segments = Box::pin(segments.buffered(AHEAD));
+    let mut segments = Box::pin(segments.buffered(READ_AHEAD));
     while let Some((number, read)) = segments.next().await {
         let blocks = restoring.next();
-        let Some(mut excerpts) = read.map_err(|error| broken(blocks, error))? else {
-            let is_end = part.to.is_none()
-                && blocks > part.from
-                && following(store, part, number).await?.is_none();
+        let Some(mut excerpts) = read.map_err(|error| explain_segment_error(blocks, error))? else {
+            // A missing segment is the regular end only for an open range that has blocks, and if no later segment
+            // exists.
+            let is_end = range.to.is_none()
+                && blocks > range.from
+                && next_existing(store, range, number).await?.is_none();
             return Ok((
                 restoring,
                 if is_end { End::Whole } else { End::Gap(number) },
             ));
         };
         let mut end;
-        (restoring, end) = take(root, restoring, excerpts.pop(), part.to).await?;
+        (restoring, end) = add_segment(root, restoring, excerpts.pop(), range.to).await?;
+        // The first copy does not continue the chain, but the spare may.
         if end.is_none() {
-            let spare = segments::spare(store, part, number).await?;
-            (restoring, end) = take(root, restoring, spare, part.to).await?;
+            let spare = segments::intact_spare(store, range, number).await?;
+            (restoring, end) = add_segment(root, restoring, spare, range.to).await?;
         }
         let Some(end) = end else {
             return Ok((restoring, End::Gap(number)));
         };
-        come.send_replace(restoring.household().zip(restoring.next().checked_sub(1)));
+        announce.send_replace(restoring.household().zip(restoring.next().checked_sub(1)));
         progress(restoring.next());
-        if let Some(to) = part.to.filter(|&to| restoring.next() > to) {
-            let goes_on = end > to + 1 || segments::has(store, part, number + 1).await?;
-            return Ok((restoring, if goes_on { End::GoesOn } else { End::Whole }));
+        if let Some(to) = range.to.filter(|&to| restoring.next() > to) {
+            let is_continued = end > to + 1 || segments::exists(store, range, number + 1).await?;
+            return Ok((
+                restoring,
+                if is_continued {
+                    End::Continued
+                } else {
+                    End::Whole
+                },
+            ));
         }
     }
     Ok((restoring, End::Whole))
 }
 
-/// Adds the blocks that are not here yet, up to and including `to`. Returns the height after the segment, or `None`
-/// if it does not continue the chain.
-async fn take(
+/// Adds the blocks of a segment that the chain lacks, up to and including the height `to`. Returns the height after the
+/// segment, or `None` if the segment does not continue the chain.
+async fn add_segment(
     root: &Path,
     mut restoring: Restoring,
     excerpt: Option<Excerpt>,
     to: Option<Height>,
 ) -> Result<(Restoring, Option<Height>)> {
-    let is_ours = |one: &Excerpt| {
+    let is_ours = |excerpt: &Excerpt| {
         restoring
             .household()
-            .is_none_or(|ours| ours == one.household())
+            .is_none_or(|ours| ours == excerpt.household())
     };
     let Some(excerpt) = excerpt.filter(is_ours) else {
         return Ok((restoring, None));
@@ -183,7 +198,7 @@ async fn take(
     let (restoring, taken) = tokio::task::spawn_blocking(move || {
         let wanted = restoring.next()..=to.unwrap_or(Height::MAX);
         let blocks = excerpt.blocks().iter();
-        let mut new = blocks.filter(|one| wanted.contains(&one.height()));
+        let mut new = blocks.filter(|block| wanted.contains(&block.height()));
         let taken = new.try_for_each(|block| restoring.take(block));
         (restoring, taken.map(|()| excerpt.end()))
     })
@@ -195,9 +210,10 @@ async fn take(
     }
 }
 
-/// A segment that is archived, or that needs a newer version, can be had later. So it stops the restore, and the error
-/// says how many blocks before it are valid. Errors about the backup as a whole are returned unchanged.
-fn broken(blocks: u64, error: LibraryError) -> LibraryError {
+/// Explains an error about one segment. A segment that is archived, or that needs a newer version, can be read later,
+/// so it is no gap: it stops the restore, and the error says how many blocks before it are valid. Errors about the
+/// whole backup are returned unchanged.
+fn explain_segment_error(blocks: u64, error: LibraryError) -> LibraryError {
     let is_about_one = as_store_error(&error).is_some_and(|error| !error.is_about_all())
         || error.of_feature::<SegmentError>().is_some();
     if !is_about_one {

@@ -1,10 +1,14 @@
-//! Finds what is in the backup although no record leads to it: originals, and branches whose entry is lost.
+//! Finds the files in a backup to which no record leads: originals whose block is lost, and branches whose entry is
+//! lost. `salvage.rs` brings them back.
+//!
+//! An encrypted backup hides the names of its files. So this module lists all files, leaves out those that the records
+//! explain, and has the store identify each of the rest.
 
 use std::path::Path;
 
 use futures_util::{StreamExt, TryStreamExt, stream};
-use kinfolio_backup_branches::joining::Others;
-use kinfolio_backup_branches::{Entry, What, store_error};
+use kinfolio_backup_branches::joining::OtherBranches;
+use kinfolio_backup_branches::{Entry, EntryKind, store_error};
 use kinfolio_backup_store::{BackupStore, LedgerFile, OriginalId, StrayContent};
 use kinfolio_catalog::{Cursor, FileHash, ImportId, LibraryEdit, PhotoAdded, View};
 use kinfolio_core::error::{Result, original_error, preview_error};
@@ -18,25 +22,30 @@ use crate::original_check::original_id;
 /// Objects that are read in parallel.
 const AT_ONCE: usize = 8;
 
-/// An original's generation is the height of a purge. That may be this far above the last block that is left.
+/// An original's generation is the height of a purge, and must be guessed to identify an encrypted file. Heights up to
+/// this far above the last remaining block are tried.
 const LOST_BLOCKS_MAX: Height = 20_000;
 
 /// The folder that photos without a record are shown in.
 const FOLDER: &str = "Found in the backup";
 
-/// What no record leads to.
+/// The files to which no record leads.
 #[derive(Default)]
 pub(super) struct Unrecorded {
-    /// Originals with their lengths.
+    /// Originals with their lengths, sorted.
     pub(super) originals: Vec<(OriginalId, u64)>,
-    /// Entries for the branches that were found.
+    /// New entries for the epochs whose first segment was found.
     pub(super) branches: Vec<Entry>,
-    /// The last block of each other segment.
+    /// The hash of the last block of each segment that was found.
     pub(super) segments: Vec<BlockHash>,
 }
 
 /// Lists the backup, and reads the objects that neither `view` nor the known branches explain.
-pub(super) async fn find(store: &BackupStore, view: &View, others: &Others) -> Result<Unrecorded> {
+pub(super) async fn find(
+    store: &BackupStore,
+    view: &View,
+    others: &OtherBranches,
+) -> Result<Unrecorded> {
     let mut expected = store.expected();
     block_in_place(|| {
         for id in view.changes(Cursor::default(), usize::MAX)?.0 {
@@ -51,9 +60,10 @@ pub(super) async fn find(store: &BackupStore, view: &View, others: &Others) -> R
     }
     others.entries.files().for_each(|file| expected.file(file));
     let mut generations = LOST_BLOCKS_MAX;
-    for (line, segments, end) in others.ends() {
-        let folder = line.map(|line| line.to_string());
-        (0..segments).for_each(|one| expected.file(LedgerFile::Segment(folder.as_deref(), one)));
+    for (branch, segments, end) in others.ends() {
+        let folder = branch.map(|branch| branch.to_string());
+        (0..segments)
+            .for_each(|number| expected.file(LedgerFile::Segment(folder.as_deref(), number)));
         generations = generations.max(end.saturating_add(LOST_BLOCKS_MAX).min(1 << 24));
     }
     let strays = stream::iter(expected.strays().await.map_err(store_error)?);
@@ -78,20 +88,21 @@ pub(super) async fn find(store: &BackupStore, view: &View, others: &Others) -> R
     Ok(found)
 }
 
-/// The entry for the epoch that a segment begins, if it does.
+/// An entry for the epoch that a segment begins. `None` if its first block starts no epoch. The block does not name the
+/// parent branch, so the entry gives the first branch.
 fn entry_for(excerpt: &Excerpt) -> Option<Entry> {
     let block = excerpt.blocks().first()?;
     let epoch = block.epoch()?;
     Some(Entry {
         household: excerpt.household().to_string(),
         epoch: epoch.id(block.header().prev).to_string(),
-        what: What::EpochStart {
-            before: None,
+        kind: EntryKind::EpochStart {
+            parent: None,
             fork: block.height().checked_sub(1)?,
             by: epoch.device().to_string(),
             restored: false,
         },
-        ..Entry::nothing()
+        ..Entry::placeholder()
     })
 }
 
@@ -106,6 +117,7 @@ pub(super) async fn download(
         Err(error) if !error.is_about_all() => return Ok(false),
         bytes => bytes.map_err(store_error)?,
     };
+    // The original store sees only a text, so the backup's own error is kept here.
     let mut failure = None;
     let bytes = bytes.map_err(|error| {
         let text = error.to_string();

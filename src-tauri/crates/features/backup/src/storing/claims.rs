@@ -1,4 +1,6 @@
-//! Decides which originals this device stores, and which ones it leaves to another device.
+//! Decides which originals this device uploads, and which it leaves to another device. Each original is a task in the
+//! ledger (see `claim.rs`). An original that another device has claimed is postponed and not dropped, because that
+//! device may be switched off before it finishes.
 
 use std::fmt::Write;
 use std::time::Duration;
@@ -12,33 +14,34 @@ use sha2::{Digest, Sha256};
 use tokio::time::Instant;
 
 use crate::Backup;
-use crate::claim::{self, Turn, may_claim, whose_turn};
+use crate::claim::{self, ClaimStatus, claim_status, may_claim};
 use crate::error::BackupError;
 use crate::upload_queue::UploadQueue;
 
-/// Pause when another device has a task. It may have been switched off, and then its claim lapses.
+/// For how long an original is postponed while another device has its task.
 const TAKEN_PAUSE: Duration = Duration::from_secs(20);
 
-/// An original that this device has to store.
+/// An original that this device is about to upload.
 #[derive(Clone, Debug)]
-pub(super) struct Claimed {
+pub(super) struct Upload {
     pub(super) id: FileHash,
     /// Length in bytes.
     pub(super) size: u64,
     /// Its generation, see `Snapshot::generation`.
     pub(super) generation: Height,
     pub(super) task: TaskName,
-    /// `None` if it is stored without a claim.
+    /// The token of the claim. `None` if the original is uploaded without a claim.
     pub(super) token: Option<Height>,
 }
 
-/// The originals that no other device is storing. Postpones the others. This needs no request and writes nothing.
-pub(super) async fn free(
+/// Those of the `ready` originals that no other device has claimed. The others are postponed. This sends no request to
+/// the backup, and writes nothing to the ledger.
+pub(super) async fn unclaimed(
     backup: &Backup,
-    waiting: &mut UploadQueue,
+    queue: &mut UploadQueue,
     address: &str,
     ready: Vec<(FileHash, u64, Height)>,
-) -> Result<Vec<Claimed>> {
+) -> Result<Vec<Upload>> {
     if ready.is_empty() {
         return Ok(Vec::new());
     }
@@ -53,80 +56,83 @@ pub(super) async fn free(
     let levels = backup.projection().view().levels()?;
     let has_older = purge_conflict::others(backup)
         .iter()
-        .any(|one| one.reachable && purge_conflict::is_older(&levels, one));
-    let turns = lost.await?.into_iter();
-    let turns = turns.map(async |(id, size, generation, lost)| {
+        .any(|member| member.reachable && purge_conflict::is_older(&levels, member));
+    let statuses = lost.await?.into_iter();
+    let statuses = statuses.map(async |(id, size, generation, lost)| {
         let task = task(id, generation, address, lost)?;
-        let turn = match has_majority {
-            // An older version that takes the photo for purged deletes each new copy.
-            _ if has_older && lost > 1 => Turn::Theirs,
-            true => whose_turn(backup, &task).await?,
-            false => Turn::Undecided,
+        let status = match has_majority {
+            // An older version that takes the photo for purged deletes each new copy. After the second loss, the upload
+            // waits while such a device is in reach.
+            _ if has_older && lost > 1 => ClaimStatus::Theirs,
+            true => claim_status(backup, &task).await?,
+            false => ClaimStatus::Undecided,
         };
         let token = None;
         Ok((
-            Claimed {
+            Upload {
                 id,
                 size,
                 generation,
                 task,
                 token,
             },
-            turn,
+            status,
         ))
     });
-    keep_own(waiting, join_all(turns).await)
+    keep_own(queue, join_all(statuses).await)
 }
 
-/// Claims originals, all at once. Postpones those that another device gets.
+/// Claims the originals, all at once, and postpones those that another device gets. Without a majority, and after a
+/// failed upload, all are returned without a claim.
 pub(super) async fn claim(
     backup: &Backup,
-    waiting: &mut UploadQueue,
-    free: Vec<Claimed>,
-) -> Result<Vec<Claimed>> {
-    if waiting.is_failing || !may_claim(backup) {
+    queue: &mut UploadQueue,
+    free: Vec<Upload>,
+) -> Result<Vec<Upload>> {
+    if queue.is_failing || !may_claim(backup) {
         return Ok(free);
     }
-    let turns = free.into_iter().map(async |one| {
-        let turn = claim::claim(backup, &one.task).await?;
-        Ok((one, turn))
+    let statuses = free.into_iter().map(async |upload| {
+        let status = claim::claim(backup, &upload.task).await?;
+        Ok((upload, status))
     });
-    keep_own(waiting, join_all(turns).await)
+    keep_own(queue, join_all(statuses).await)
 }
 
+/// Keeps the originals that this device has claimed or that nobody has, and postpones the rest.
 fn keep_own(
-    waiting: &mut UploadQueue,
-    turns: Vec<Result<(Claimed, Turn)>>,
-) -> Result<Vec<Claimed>> {
+    queue: &mut UploadQueue,
+    statuses: Vec<Result<(Upload, ClaimStatus)>>,
+) -> Result<Vec<Upload>> {
     let mut own = Vec::new();
-    for turn in turns {
-        let (one, turn) = turn?;
-        let token = match turn {
-            Turn::Ours(token) => Some(token),
-            Turn::Undecided => None,
-            Turn::Theirs | Turn::Done => {
-                waiting.put_off(one.id, Instant::now() + TAKEN_PAUSE);
+    for status in statuses {
+        let (upload, status) = status?;
+        let token = match status {
+            ClaimStatus::Ours(token) => Some(token),
+            ClaimStatus::Undecided => None,
+            ClaimStatus::Theirs | ClaimStatus::Done => {
+                queue.postpone(upload.id, Instant::now() + TAKEN_PAUSE);
                 continue;
             }
         };
-        own.push(Claimed { token, ..one });
+        own.push(Upload { token, ..upload });
     }
     Ok(own)
 }
 
 /// Renews the claims on originals that are still being stored.
-pub(super) async fn renew(backup: &Backup, held: &[Claimed]) -> Result<()> {
+pub(super) async fn renew(backup: &Backup, held: &[Upload]) -> Result<()> {
     let renewals = held
         .iter()
-        .filter_map(|one| Some(claim::renew(backup, &one.task, one.token?)));
+        .filter_map(|upload| Some(claim::renew(backup, &upload.task, upload.token?)));
     for renewed in join_all(renewals).await {
         renewed?;
     }
     Ok(())
 }
 
-/// The name of the task that stores an original. It changes with each generation, and each time the
-/// backup has lost the original.
+/// The name of the task that stores an original. A task can be done only once, so the name changes with each
+/// generation, and each time that the backup has `lost` the original. All devices must compute the same name.
 pub(crate) fn task(id: FileHash, generation: Height, address: &str, lost: u64) -> Result<TaskName> {
     let mut name = match generation {
         0 => format!("store original {id} in {address}"),
@@ -138,6 +144,7 @@ pub(crate) fn task(id: FileHash, generation: Height, address: &str, lost: u64) -
         // Writing to a `String` cannot fail.
         let _ = write!(name, ", lost there {lost} times");
     }
+    // A long address can exceed the limit for names, and the name is hashed then.
     let short = || {
         format!(
             "store original {id}: {}",
