@@ -63,6 +63,22 @@ fn a_drop_on_a_browser_follows_the_lists_of_an_export() {
 }
 
 #[test]
+fn the_photos_of_an_apple_library_inside_a_takeout_are_hidden() {
+    let home = Household::found();
+    let node = home.serve();
+    let takeout = home.folder("takeout-drive");
+    let library = takeout.join("Drive/A.photoslibrary");
+    put(&takeout.join("Drive/a.png"), &small(&mut Prng::new(1)));
+    put(&library.join("originals/0/b.png"), &small(&mut Prng::new(2)));
+    put(&library.join("database/Photos.sqlite"), b"SQLite");
+
+    import(&home, &zip(&takeout));
+
+    assert_eq!(shown(&home, &node), ["a.png"]);
+    home.finds(r#"is:hidden tag:"Possibly hidden" b.png"#, 1);
+}
+
+#[test]
 fn a_list_that_is_uploaded_alone_gets_a_warning() {
     let home = Household::found();
     let node = home.serve();

@@ -23,6 +23,7 @@ use kinfolio_messages::Message;
 use super::doubt;
 use super::walk::{self, Found, Walk, rejected};
 use crate::messages;
+use kinfolio_formats::ignored_paths::apple_library_around;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_stores::Cancel;
 use reading::{Refusal, Visit};
@@ -305,6 +306,17 @@ pub(super) fn unpack(archives: &[PathBuf], folder: &Path, stop: &Cancel, emit: &
         } = &mut found
         {
             doubt::remove_damaged_sidecars(describing_files, is_damaged);
+        }
+        // A Takeout of Google Drive can hold a library of Apple Photos. Its database is not read inside an archive, so
+        // any of its originals may be one that was hidden or deleted there.
+        if let Found::File {
+            path,
+            describing_files,
+            ..
+        } = &mut found
+            && apple_library_around(path, Path::exists).is_some()
+        {
+            doubt::hide(describing_files.get_or_insert_default());
         }
         match &found {
             // The first pass has already rejected this file.

@@ -57,6 +57,7 @@ pub(super) fn has_oversized_sidecar(describing_files: &DescribingFiles) -> bool 
                 String::from_utf8_lossy(&bytes).contains("inLockedFolder")
             })
     };
-    describing_files.xmp.iter().any(|path| exceeds(path, limit))
+    let xmps = [&describing_files.xmp, &describing_files.second_xmp];
+    xmps.into_iter().flatten().any(|path| exceeds(path, limit))
         || describing_files.json.iter().any(may_hide)
 }
