@@ -54,7 +54,7 @@ impl BackupStore {
         if *size > PART_BYTES as u64 {
             return match &self.encryption {
                 Some(keys) => {
-                    let (header, cipher) = keys.begin_deterministic(path);
+                    let (header, cipher) = keys.begin(path);
                     let upload = EncryptedUpload::new(self.clone(), path.clone(), *size, cipher);
                     let header = futures_util::stream::once(async { Ok(header) });
                     let sealed = header.chain(upload.stream(bytes));

@@ -15,11 +15,9 @@
 //! When the key is replaced, names stay those of the first key. The newest key encrypts, and each object is decrypted
 //! with the key that its header identifies.
 //!
-//! `docs/reference/backup.md` has the layout of a nonce and derives the keys `contents` and `names` and the key id. Two
-//! more keys of 64 bytes are derived in the same way. `nonces` always comes from the first secret. For originals and
-//! catalogues above 8 MiB, the nonce in the header is the start of the HMAC-SHA256 of the real name with that key. For
-//! other objects it is random. `proofs` confirms a branch (`backup-branches/entries.rs`). A spare copy is an object
-//! like any other, whose real name begins with `spare/`.
+//! `docs/reference/backup.md` has the layout of a nonce and derives the keys `contents` and `names` and the key id. The
+//! key `proofs` has 64 bytes, is derived in the same way, and confirms a branch (`backup-branches/entries.rs`). A spare
+//! copy is an object like any other, whose real name begins with `spare/`.
 //!
 //! The text of a recovery key has up to 1,023 characters. Case and white space have no meaning in it. To test a program
 //! of your own, use this key with one secret. The last line is where it stores `kinfolio-backup`.
@@ -66,8 +64,6 @@ pub struct Seal {
     /// The HMAC key that turns real names into stored names. It never changes, so no object has to be renamed when the
     /// recovery key is replaced.
     names: [u8; 64],
-    /// The HMAC key that derives the nonces of content-addressed objects.
-    nonces: [u8; 64],
     pub(crate) keys: RwLock<Keys>,
 }
 
@@ -154,7 +150,6 @@ impl Seal {
     pub fn new(key: &[u8; 32]) -> Self {
         Self {
             names: derive_key(key, "names"),
-            nonces: derive_key(key, "nonces"),
             keys: RwLock::new(Keys {
                 replaced: Vec::new(),
                 newest: ContentKey::new(key),
@@ -185,18 +180,13 @@ impl Seal {
         Path::from(format!("{SEALED}/{}/{}/{hex}", &hex[0..2], &hex[2..4]))
     }
 
-    /// The header and the cipher for a content-addressed object. The nonce is derived from the name, which relies on
-    /// each name only ever having one content. All devices with the same newest key then produce the same encrypted
-    /// bytes. So it does no harm if a store mixes the parts of two uploads to one name, as Azure does.
-    pub(crate) fn begin_deterministic(&self, real_name: &Path) -> (Bytes, Cipher) {
-        let derived = mac(&self.nonces, real_name.as_ref());
-        let mut nonce = [0; NONCE_BYTES];
-        nonce.copy_from_slice(&derived[..NONCE_BYTES]);
-        self.begin(real_name, &nonce)
-    }
-
     /// The header and the cipher for a new object, with the newest key.
-    fn begin(&self, real_name: &Path, nonce: &[u8; NONCE_BYTES]) -> (Bytes, Cipher) {
+    ///
+    /// The nonce is random, even for an object that is named after its content. A large upload begins before its hash is
+    /// checked, so the provider may get a damaged file first and the intact one later. With one nonce for both, it could
+    /// read the intact bytes wherever the damaged file has zeros.
+    pub(crate) fn begin(&self, real_name: &Path) -> (Bytes, Cipher) {
+        let nonce: &[u8; NONCE_BYTES] = &random();
         let mut header = BytesMut::with_capacity(HEADER_BYTES as usize);
         let key = self.keys.read().newest;
         header.extend_from_slice(MAGIC);
@@ -241,7 +231,7 @@ impl Seal {
 
     /// Encrypts a whole object with a random nonce.
     pub(crate) fn seal(&self, real_name: &Path, bytes: &[u8]) -> Result<Bytes, SealError> {
-        let (header, cipher) = self.begin(real_name, &random());
+        let (header, cipher) = self.begin(real_name);
         let length = bytes.len() as u64;
         let mut sealed = BytesMut::with_capacity(sealed_length(length) as usize);
         sealed.extend_from_slice(&header);
@@ -356,21 +346,9 @@ mod tests {
     }
 
     #[test]
-    fn content_addressed_objects_are_encrypted_deterministically() {
+    fn two_uploads_of_one_object_have_different_nonces() {
         let (seal, real_name) = sealed_once();
-        let all = || {
-            let (header, cipher) = seal.begin_deterministic(&real_name);
-            (header, cipher.seal(0, true, b"a photo").unwrap())
-        };
-        let (header, sealed) = all();
-        assert_eq!((header.clone(), sealed.clone()), all());
-        assert_eq!(
-            seal.open(&real_name, &[&header[..], &sealed].concat())
-                .unwrap(),
-            "a photo"
-        );
-        let other = Path::from("ledger/00000000000000000001");
-        assert_ne!(seal.begin_deterministic(&other).0, header);
+        assert_ne!(seal.begin(&real_name).0, seal.begin(&real_name).0);
     }
 
     #[test]
