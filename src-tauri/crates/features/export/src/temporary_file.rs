@@ -45,9 +45,13 @@ impl TemporaryFile {
     }
 
     /// Moves the file to `to`. Fails if something exists there.
-    pub(crate) async fn put_new(self, to: &Path) -> io::Result<()> {
+    pub(crate) async fn put_new(mut self, to: &Path) -> io::Result<()> {
+        // Syncing can take seconds, so it comes first. Otherwise a file that appears meanwhile would be replaced.
+        self.sync().await?;
         match fs::symlink_metadata(to).await {
-            Err(error) if error.kind() == io::ErrorKind::NotFound => self.put(to).await,
+            Err(error) if error.kind() == io::ErrorKind::NotFound => {
+                files::nonblocking::rename(&self.path, to).await
+            }
             Err(error) => Err(error),
             Ok(_) => Err(io::ErrorKind::AlreadyExists.into()),
         }
@@ -55,10 +59,14 @@ impl TemporaryFile {
 
     /// Syncs the file and moves it to `to`, replacing an existing file.
     pub(crate) async fn put(mut self, to: &Path) -> io::Result<()> {
+        self.sync().await?;
+        files::nonblocking::rename(&self.path, to).await
+    }
+
+    async fn sync(&mut self) -> io::Result<()> {
         self.file.flush().await?;
         let file = self.file.try_clone().await?.into_std().await;
-        tokio::task::spawn_blocking(move || files::sync(&file)).await??;
-        files::nonblocking::rename(&self.path, to).await
+        tokio::task::spawn_blocking(move || files::sync(&file)).await?
     }
 }
 

@@ -230,7 +230,7 @@ fn write_copy(source: &Path, file: &ListedFile) -> io::Result<Option<FileInPlace
         }
         path = numbered(&file.path, number);
     }
-    let directory = path.parent().ok_or(io::ErrorKind::InvalidInput)?;
+    let directory = file.path.parent().ok_or(io::ErrorKind::InvalidInput)?;
     fs::create_dir_all(directory)?;
     let mut temporary_file = files::temporary(directory, ".kinfolio-", ".part")?;
     io::copy(&mut File::open(source)?, &mut temporary_file)?;
@@ -249,6 +249,13 @@ fn write_copy(source: &Path, file: &ListedFile) -> io::Result<Option<FileInPlace
     }
     // A disk with exFAT has no access rights.
     let _ = platform::inherit_access(&temporary_file, directory);
+    // Copying a video can take minutes, and somebody may have saved a file under the chosen name meanwhile.
+    for number in 2.. {
+        if path.symlink_metadata().is_err() {
+            break;
+        }
+        path = numbered(&file.path, number);
+    }
     files::keep(temporary_file, &path)?;
     platform::sync_folder(directory)?;
     let state = FileState::of(&path.metadata()?);
