@@ -212,7 +212,11 @@ fn a_session_ends_when_its_credential_is_revoked() {
     home.run(["sign-out"]).succeeded();
     assert!(scope(&node, &admin).is_null());
     let admin = session(&node, &by_admin);
+    let unused = with_cookie(&node, &admin, "POST", "/api/v1/session/codes")
+        .is(201)
+        .json();
     let renewed = home.run(["tokens", "renew-admin"]).succeeded().stdout;
+    sign_in(&node, &json!({ "code": unused["code"] })).is_problem(401, "unauthorized");
     assert_eq!(
         fs::read_to_string(home.root().join("api-token")).unwrap(),
         renewed

@@ -49,6 +49,8 @@ pub async fn renew_admin_token(access: &Access) -> Result<Token> {
         let path = cached.as_ref().map(|cached| cached.path.clone());
         let path = path.unwrap_or_else(|| handle.layout().token());
         let token = Token::create(&path)?;
+        // Somebody who had the old token may have made a sign-in code with it.
+        handle.state.codes.clear();
         // The node checks the same token when a program adds entries to the ledger over the network.
         handle.node().set_entry_token(token.secret());
         Ok(cached.insert(AdminToken { path, token }).token.clone())

@@ -45,6 +45,13 @@ const SCOPES: [Scope; 7] = [
 #[derive(Default)]
 pub(crate) struct Codes(Mutex<VecDeque<(TokenHash, Deadline, Grant)>>);
 
+impl Codes {
+    /// Withdraws all unused codes.
+    pub(crate) fn clear(&self) {
+        self.0.lock().clear();
+    }
+}
+
 /// The parsed text of a session.
 struct Session {
     id: String,
@@ -111,7 +118,7 @@ pub async fn end(access: &Access, text: &str) -> Result<()> {
 /// The device's record cannot be written.
 pub async fn end_all(access: &Access) -> Result<()> {
     access.state.record.content().end_all_sessions();
-    access.state.codes.0.lock().clear();
+    access.state.codes.clear();
     save(access).await
 }
 
@@ -149,7 +156,7 @@ pub fn take_code(access: &Access, code: &str) -> Result<Grant, AccessError> {
 /// Returns the grant if its credential has not been revoked, replaced or expired.
 fn still_valid(access: &Access, grant: Grant) -> Result<Grant, AccessError> {
     match grant.credential {
-        // Renewing the admin token ends its sessions through their signatures, so there is nothing to check here.
+        // Renewing the admin token withdraws the codes, and ends the sessions through their signatures.
         Credential::AdminToken => Ok(grant),
         Credential::Token(hash) => tokens::scope(access, &hash).map(|_| grant),
         Credential::Password(version) if password::version(access) == Some(version) => Ok(grant),
