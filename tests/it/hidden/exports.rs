@@ -69,7 +69,10 @@ fn the_photos_of_an_apple_library_inside_a_takeout_are_hidden() {
     let takeout = home.folder("takeout-drive");
     let library = takeout.join("Drive/A.photoslibrary");
     put(&takeout.join("Drive/a.png"), &small(&mut Prng::new(1)));
-    put(&library.join("originals/0/b.png"), &small(&mut Prng::new(2)));
+    put(
+        &library.join("originals/0/b.png"),
+        &small(&mut Prng::new(2)),
+    );
     put(&library.join("database/Photos.sqlite"), b"SQLite");
 
     import(&home, &zip(&takeout));

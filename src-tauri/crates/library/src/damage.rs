@@ -9,7 +9,7 @@ use kinfolio_core::error::{Code, FeatureError, Result};
 use kinfolio_core::reading::selection::Selection;
 use kinfolio_export::{Job, Purpose, Request, Template};
 use kinfolio_ingest::damaged_folders;
-use kinfolio_replication::in_place::for_any_folder;
+use kinfolio_replication::in_place::photo_safe_for_folder;
 
 pub use kinfolio_ingest::damaged_folders::Report;
 
@@ -58,7 +58,7 @@ pub async fn list(library: &Library) -> Result<Vec<Damage>> {
         for report in reports {
             let (mut good, mut lost, mut named) = (Vec::new(), 0, Vec::new());
             for (path, id) in &report.files {
-                let is_shown = for_any_folder(&shown, id)?.is_some();
+                let is_shown = photo_safe_for_folder(&shown, id)?.is_some();
                 named.extend(is_shown.then(|| path.clone()));
                 // The ledger hears only from a running device that the file in place is gone.
                 let copies = view.copies_in_household(id)?;

@@ -105,7 +105,7 @@ pub fn devices(library: &Library) -> Result<Vec<Device>> {
     let settings = settings(library.core());
     let counts = library.core().copies().counts.borrow().clone();
     let mut members = library.core().node().status().members;
-    let clock_wrong = wrong_clock::put_right(here, &mut members);
+    let clock_wrong = wrong_clock::correct_clock_differences(here, &mut members);
     let own = library.core().node().network_addresses();
     let belongs = library.core().belongs() && !is_removed(library.core());
     let backup = library.core().copies().known_backup.name();

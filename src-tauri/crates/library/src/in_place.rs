@@ -338,7 +338,7 @@ fn available(core: &Core, view: &View, asked: &Asked) -> Result<HashSet<FileHash
     let places = CopyHolders::of(core);
     let mut available = HashSet::new();
     for file in asked.files() {
-        if copies::for_any_folder(view, &file.id)?.is_none() {
+        if copies::photo_safe_for_folder(view, &file.id)?.is_none() {
             continue;
         }
         let recorded = view.copies_in_household(&file.id)?;

@@ -193,7 +193,7 @@ async fn lost_files(library: &Library) -> Result<Vec<LostFile>> {
     if kinfolio_access::secrets::is_password_unknown(library.access()) {
         let secrets = LostFile {
             name: small_files::SECRETS,
-            said: kinfolio_core::messages::SECRETS_LOST.with("name", small_files::SECRETS),
+            message: kinfolio_core::messages::SECRETS_LOST.with("name", small_files::SECRETS),
             is_repaired: false,
         };
         lost.insert(0, secrets);

@@ -56,7 +56,7 @@ impl BackupStore {
     ///
     /// # Errors
     /// A request to the backup fails.
-    pub async fn has_card(&self, number: u64) -> Result<bool, BackupStoreError> {
+    pub async fn has_manifest(&self, number: u64) -> Result<bool, BackupStoreError> {
         self.ensure_mounted()?;
         self.has(&manifest_path(number)).await
     }

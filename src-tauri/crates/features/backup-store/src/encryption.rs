@@ -60,7 +60,7 @@ pub(crate) const TAG_BYTES: u64 = 16;
 
 /// The keys with which a household encrypts its backups. All `BackupStore`s that share this value use a new key as soon
 /// as it is set.
-pub struct Seal {
+pub struct BackupKeys {
     /// The HMAC key that turns real names into stored names. It never changes, so no object has to be renamed when the
     /// recovery key is replaced.
     names: [u8; 64],
@@ -145,7 +145,7 @@ impl Keys {
     }
 }
 
-impl Seal {
+impl BackupKeys {
     /// Derives the keys from the household's first secret key.
     pub fn new(key: &[u8; 32]) -> Self {
         Self {
@@ -328,8 +328,8 @@ pub(crate) fn sealed_length(length: u64) -> u64 {
 mod tests {
     use super::*;
 
-    fn sealed_once() -> (Seal, Path) {
-        let seal = Seal::new(&[7; 32]);
+    fn sealed_once() -> (BackupKeys, Path) {
+        let seal = BackupKeys::new(&[7; 32]);
         (seal, Path::from("ledger/00000000000000000000"))
     }
 
@@ -366,7 +366,7 @@ mod tests {
             }
             let other = Path::from("ledger/00000000000000000001");
             assert_eq!(seal.open(&other, &one).unwrap_err(), SealError::Altered);
-            let another = Seal::new(&[8; 32]);
+            let another = BackupKeys::new(&[8; 32]);
             let wrong = another.open(&real_name, &one).unwrap_err();
             assert_eq!(wrong, SealError::WrongKey);
         }

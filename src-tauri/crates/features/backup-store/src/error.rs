@@ -272,7 +272,7 @@ fn missing_backup_advice(backup: &str) -> String {
 impl BackupStoreError {
     /// Whether the error concerns the whole backup and not a single object. A caller that goes through many objects
     /// should then stop, because the next request would fail too.
-    pub fn is_about_all(&self) -> bool {
+    pub fn affects_whole_backup(&self) -> bool {
         !matches!(
             self,
             Self::Missing { .. }

@@ -82,7 +82,7 @@ impl Inventory {
             true if is_sampled => backup.verify_original(id, size).await,
             true if !is_doubted => Ok(()),
             // The original is doubted or not listed. It may have been stored after the listing.
-            _ => backup.measure_original(id, size).await,
+            _ => backup.check_original_metadata(id, size).await,
         }
     }
 

@@ -71,7 +71,7 @@ impl BackupStore {
     /// Like [`BackupStore::reach`], but it writes nothing.
     /// # Errors
     /// Same as [`BackupStore::reach`].
-    pub async fn reach_to_read(&self) -> Result<(), BackupStoreError> {
+    pub async fn reach_read_only(&self) -> Result<(), BackupStoreError> {
         self.check_access().await.map(drop)
     }
 
@@ -185,7 +185,11 @@ impl BackupStore {
 
     /// The error to report if the backup's `contents` contradict the setting `encrypted`. An empty backup fits both
     /// settings.
-    pub fn unfit(&self, contents: Contents, encrypted: bool) -> Option<BackupStoreError> {
+    pub fn encryption_mismatch(
+        &self,
+        contents: Contents,
+        encrypted: bool,
+    ) -> Option<BackupStoreError> {
         let backup = self.name.to_string();
         match (contents, encrypted) {
             (Contents::Plain, true) => Some(BackupStoreError::NotEncrypted { backup }),

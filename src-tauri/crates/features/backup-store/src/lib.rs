@@ -59,7 +59,7 @@ pub use bundle::BundleFile;
 pub use checkpoint::Content;
 pub use content_addressed::VerifiedStream;
 pub use credentials::Credentials;
-pub use encryption::Seal;
+pub use encryption::BackupKeys;
 pub use error::BackupStoreError;
 pub use inventory::Inventory;
 pub use key_check::Contents;

@@ -311,7 +311,7 @@ impl LinkFolder {
     ///
     /// # Errors
     /// A request to the backup fails.
-    pub async fn delete_expired_neighbours(&self, now_s: i64) -> Result<(), BackupStoreError> {
+    pub async fn delete_expired_links(&self, now_s: i64) -> Result<(), BackupStoreError> {
         let listed = self
             .backup
             .store

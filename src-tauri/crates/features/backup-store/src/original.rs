@@ -136,7 +136,7 @@ impl BackupStore {
     ///
     /// # Errors
     /// Same as [`BackupStore::verify_original`].
-    pub async fn measure_original(
+    pub async fn check_original_metadata(
         &self,
         id: OriginalId,
         size: u64,

@@ -14,7 +14,7 @@ use object_store::{GetOptions, GetRange, ObjectStore, ObjectStoreExt};
 use ring::digest::{SHA256, digest};
 
 use crate::content_addressed::{ContentObject, VerifiedStream};
-use crate::encryption::{self, Cipher, Seal};
+use crate::encryption::{self, BackupKeys, Cipher};
 use crate::error::BackupStoreError;
 use crate::layout::{CHUNK_BYTES, OriginalId};
 use crate::original;
@@ -54,7 +54,7 @@ impl BackupStore {
     /// Reads a part of an object in an encrypted backup. Decrypting a chunk verifies it.
     pub(crate) async fn read_encrypted_range(
         &self,
-        keys: &Seal,
+        keys: &BackupKeys,
         object: &ContentObject,
         range: Range<u64>,
     ) -> Result<VerifiedStream, BackupStoreError> {
@@ -81,7 +81,7 @@ impl BackupStore {
     /// Reads a whole encrypted object with one request.
     async fn read_encrypted(
         &self,
-        keys: &Seal,
+        keys: &BackupKeys,
         object: &ContentObject,
     ) -> Result<VerifiedStream, BackupStoreError> {
         let ContentObject { path, size, .. } = object.clone();

@@ -33,7 +33,7 @@ impl BackupStore {
     ///
     /// # Errors
     /// A request to the backup fails.
-    pub async fn be_voter(&self, voter: &str, key: [u8; 32]) -> Result<(), BackupStoreError> {
+    pub async fn create_voter(&self, voter: &str, key: [u8; 32]) -> Result<(), BackupStoreError> {
         self.ensure_mounted()?;
         let key = Bytes::copy_from_slice(&key);
         self.create(&register_path(voter, KEY), key).await.map(drop)

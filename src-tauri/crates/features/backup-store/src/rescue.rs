@@ -15,7 +15,7 @@ use object_store::ObjectStoreExt;
 use object_store::path::Path;
 use ring::digest::{Context, SHA256};
 
-use crate::encryption::{HEADER_BYTES, SEALED, Seal, TAG_BYTES};
+use crate::encryption::{BackupKeys, HEADER_BYTES, SEALED, TAG_BYTES};
 use crate::error::BackupStoreError;
 use crate::layout::{CHUNK_BYTES, LedgerFile, OriginalId, object_path};
 use crate::store::BackupStore;
@@ -143,7 +143,7 @@ impl BackupStore {
         };
         match found {
             // One unreadable object must not stop the restore. In a folder, a bad sector shows as `Failed`.
-            Err(error) if !error.is_about_all() => Ok(StrayContent::Other),
+            Err(error) if !error.affects_whole_backup() => Ok(StrayContent::Other),
             Err(BackupStoreError::Failed { .. }) if self.is_folder() => Ok(StrayContent::Other),
             found => found,
         }
@@ -172,7 +172,7 @@ impl BackupStore {
     /// Decrypts a stray without verifying it, and hashes it, as the module's header describes.
     async fn identify_sealed(
         &self,
-        keys: &Seal,
+        keys: &BackupKeys,
         stray: &Stray,
         generations: u64,
     ) -> Result<StrayContent, BackupStoreError> {

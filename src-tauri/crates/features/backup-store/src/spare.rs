@@ -4,7 +4,7 @@
 //! and break the chain. Running devices read the first copy, and the spare is for restores and repairs. So these
 //! methods return a damaged copy as a value and not as an error.
 //!
-//! This module also writes the backup's `README.txt` and rescue script ([`BackupStore::keep_text`]).
+//! This module also writes the backup's `README.txt` and rescue script ([`BackupStore::ensure_plain_text`]).
 
 use bytes::Bytes;
 use object_store::ObjectStoreExt;
@@ -117,7 +117,7 @@ impl BackupStore {
     /// Makes sure that the top of the backup has an unencrypted file with this name and text. Returns whether a damaged
     /// or older version was replaced. A file that is clearly somebody else's, such as the user's own `README.txt`,
     /// stays.
-    pub async fn keep_text(
+    pub async fn ensure_plain_text(
         &self,
         name: &str,
         text: &'static str,

@@ -22,7 +22,7 @@ use tokio::sync::OnceCell;
 use crate::address::Address;
 use crate::cloud::Cloud;
 use crate::credentials::Variables;
-use crate::encryption::{Seal, SealError};
+use crate::encryption::{BackupKeys, SealError};
 use crate::error::BackupStoreError;
 use crate::guard::Guard;
 use crate::opening;
@@ -46,9 +46,9 @@ pub struct BackupStore {
     /// See [`BackupStore::opening`].
     opening: u64,
     /// The keys that encrypt this backup. `None` if it is not encrypted.
-    pub(crate) encryption: Option<Arc<Seal>>,
+    pub(crate) encryption: Option<Arc<BackupKeys>>,
     /// The household's keys, whether or not they encrypt this backup.
-    pub(crate) household_keys: Option<Arc<Seal>>,
+    pub(crate) household_keys: Option<Arc<BackupKeys>>,
     /// What is known about the store's features.
     pub(crate) capabilities: Arc<Capabilities>,
 }
@@ -129,12 +129,12 @@ impl BackupStore {
     /// The same backup, encrypted on this device with keys derived from the secret 32-byte `key`. The store only
     /// receives data that it cannot read. Call this before anything is stored, see [`BackupStore::reach`].
     pub fn encrypted(self, key: &[u8; 32]) -> Self {
-        self.with_keys(Arc::new(Seal::new(key)), true)
+        self.with_keys(Arc::new(BackupKeys::new(key)), true)
     }
 
     /// The same backup with the household's keys, which encrypt it if `is_encrypted` is set. An unencrypted backup
     /// needs the keys only for the notices and proofs about replaced keys.
-    pub fn with_keys(mut self, keys: Arc<Seal>, is_encrypted: bool) -> Self {
+    pub fn with_keys(mut self, keys: Arc<BackupKeys>, is_encrypted: bool) -> Self {
         self.encryption = is_encrypted.then(|| Arc::clone(&keys));
         self.household_keys = Some(keys);
         // Other keys mean other stored names, so what was found out before may no longer hold.

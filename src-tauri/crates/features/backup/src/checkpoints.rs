@@ -153,7 +153,7 @@ async fn find_last(
 }
 
 async fn has_manifest(store: &BackupStore, number: u64) -> Result<bool> {
-    store.has_card(number).await.map_err(store_error)
+    store.has_manifest(number).await.map_err(store_error)
 }
 
 /// Stores the checkpoint `number`, and deletes those that it replaces. The previous checkpoint includes `last` edits.

@@ -23,13 +23,13 @@ const ANSWER_TIME_MAX: Duration = Duration::from_secs(5);
 
 /// Rejects a backup that should be encrypted but holds unencrypted data, or the other way round. A backup that cannot
 /// be reached is accepted, and the status reports its problems later.
-pub async fn check_kind(backup: &Backup, address: &str, encrypted: bool) -> Result<()> {
+pub async fn check_encryption(backup: &Backup, address: &str, encrypted: bool) -> Result<()> {
     let Ok(store) = connect(backup.layout().root(), address) else {
         return Ok(());
     };
     match tokio::time::timeout(ANSWER_TIME_MAX, store.contents()).await {
-        Ok(Ok(contents)) => match store.unfit(contents, encrypted) {
-            Some(unfit) => Err(store_error(unfit)),
+        Ok(Ok(contents)) => match store.encryption_mismatch(contents, encrypted) {
+            Some(encryption_mismatch) => Err(store_error(encryption_mismatch)),
             None => Ok(()),
         },
         Ok(Err(_)) | Err(_) => Ok(()),

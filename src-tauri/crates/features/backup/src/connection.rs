@@ -13,7 +13,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use kinfolio_backup_branches::{BranchRange, as_store_error, store_error};
-use kinfolio_backup_store::{Address, BackupStore, BackupStoreError, Contents, Seal};
+use kinfolio_backup_store::{Address, BackupKeys, BackupStore, BackupStoreError, Contents};
 use kinfolio_catalog::{FileHash, Settings};
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::{LibraryError, Result};
@@ -182,7 +182,7 @@ impl BackupConnection {
 
     /// The household's keys. `None` if they cannot be read but the backup is not encrypted, so that such a backup keeps
     /// working on a device that has lost its recovery key.
-    fn seal(&self, is_encrypted: bool) -> Result<Option<Arc<Seal>>> {
+    fn seal(&self, is_encrypted: bool) -> Result<Option<Arc<BackupKeys>>> {
         match self.keys.seal() {
             Err(_) if !is_encrypted => Ok(None),
             seal => seal.map(Some),
@@ -252,7 +252,7 @@ impl BackupConnection {
         let store = connect(&self.root, url)?;
         let should_encrypt = self.should_encrypt();
         let contents = store.contents().await.map_err(store_error)?;
-        let mismatch = store.unfit(contents, should_encrypt);
+        let mismatch = store.encryption_mismatch(contents, should_encrypt);
         let is_encrypted = match (contents, should_encrypt) {
             // Nothing is stored unencrypted if it should be encrypted.
             (Contents::Plain, true) => {

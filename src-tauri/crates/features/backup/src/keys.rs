@@ -27,7 +27,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use kinfolio_backup_branches::store_error;
-use kinfolio_backup_store::{BackupStore, Seal};
+use kinfolio_backup_store::{BackupKeys, BackupStore};
 use kinfolio_core::error::{Result, node_error};
 use kinfolio_node::{KeyReplacement, Node, RecoveryKey};
 use parking_lot::Mutex;
@@ -44,13 +44,13 @@ struct CachedSeal {
     /// What the keys were derived for: the last replacement in the ledger, and whether this device is restored and has
     /// made no change yet. `None` if they must be derived again.
     derived_for: Option<(Option<Arc<KeyReplacement>>, bool)>,
-    seal: Arc<Seal>,
+    seal: Arc<BackupKeys>,
 }
 
 /// Derives the keys for backups from a recovery key.
-pub(crate) fn seal_for(key: &RecoveryKey) -> Arc<Seal> {
+pub(crate) fn seal_for(key: &RecoveryKey) -> Arc<BackupKeys> {
     let (first, later) = key.bucket_keys();
-    let seal = Seal::new(&first);
+    let seal = BackupKeys::new(&first);
     seal.set_later_keys(&later, None);
     Arc::new(seal)
 }
@@ -69,8 +69,8 @@ impl Keys {
         }
     }
 
-    /// The current keys. The shared [`Seal`] is updated in place, so stores that are open already get a new key too.
-    pub(crate) fn seal(&self) -> Result<Arc<Seal>> {
+    /// The current keys. The shared [`BackupKeys`] is updated in place, so stores that are open already get a new key too.
+    pub(crate) fn seal(&self) -> Result<Arc<BackupKeys>> {
         let mut cached = self.cached.lock();
         let replacement = self.node.key_replacement();
         let is_restored = self.node.is_restored();

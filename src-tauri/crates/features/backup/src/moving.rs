@@ -187,7 +187,7 @@ impl Moving {
                     fetch_elsewhere(backup, store, candidate.id, candidate.size, 0).await?
             {
                 match store.put_original(object, candidate.size, bytes).await {
-                    Err(error) if error.is_about_all() => return Err(store_error(error)),
+                    Err(error) if error.affects_whole_backup() => return Err(store_error(error)),
                     put => is_there = put.is_ok(),
                 }
             }

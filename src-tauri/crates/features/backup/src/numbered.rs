@@ -57,7 +57,7 @@ impl Numbered<'_> {
     async fn has(self, store: &BackupStore, number: u64) -> Result<bool> {
         match self {
             Self::Segments(range) => exists(store, range, number).await,
-            Self::Manifests => store.has_card(number).await.map_err(store_error),
+            Self::Manifests => store.has_manifest(number).await.map_err(store_error),
         }
     }
 }

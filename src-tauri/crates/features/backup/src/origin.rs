@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use kinfolio_backup_branches::store_error;
-use kinfolio_backup_store::{BackupStore, BackupStoreError, Contents, Seal};
+use kinfolio_backup_store::{BackupKeys, BackupStore, BackupStoreError, Contents};
 use kinfolio_core::backup_name::disk_of;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::files::StateFile;
@@ -91,7 +91,7 @@ impl OriginRecord {
         &self,
         root: &Path,
         household: HouseholdId,
-        seal: impl Fn() -> Result<Arc<Seal>>,
+        seal: impl Fn() -> Result<Arc<BackupKeys>>,
     ) -> Result<BackupStore> {
         let error = match open_existing(root, &self.address, seal()).await {
             Ok(store) => return Ok(store),
@@ -125,7 +125,7 @@ impl OriginRecord {
 pub(crate) async fn open_existing(
     root: &Path,
     address: &str,
-    seal: Result<Arc<Seal>>,
+    seal: Result<Arc<BackupKeys>>,
 ) -> Result<BackupStore> {
     let store = connect(root, address)?;
     let contents = store.contents().await.map_err(store_error)?;

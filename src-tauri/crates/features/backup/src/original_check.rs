@@ -40,7 +40,7 @@ pub(crate) async fn holds_now(
     let every = settings(backup).scrub_every.duration();
     let is_fresh = age.is_some_and(|age| Duration::from_millis(age) < every);
     let found = if is_fresh && !store.is_folder() {
-        store.measure_original(object, size).await
+        store.check_original_metadata(object, size).await
     } else {
         store.verify_original(object, size).await
     };

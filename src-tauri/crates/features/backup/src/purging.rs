@@ -196,9 +196,9 @@ async fn delete(
             Ok(true) => gone.push(original),
             Ok(false) => {}
             Err(error) => {
-                let is_about_all = is_about_all(&error);
+                let affects_whole_backup = affects_whole_backup(&error);
                 failed.get_or_insert(error);
-                if is_about_all {
+                if affects_whole_backup {
                     break;
                 }
             }
@@ -211,8 +211,8 @@ async fn delete(
 }
 
 /// Whether an error would also hit all other deletions, and not just one file.
-fn is_about_all(error: &LibraryError) -> bool {
-    as_store_error(error).is_none_or(BackupStoreError::is_about_all)
+fn affects_whole_backup(error: &LibraryError) -> bool {
+    as_store_error(error).is_none_or(BackupStoreError::affects_whole_backup)
 }
 
 /// Deletes one original. Returns false if it is still being uploaded, or still needed.

@@ -174,7 +174,10 @@ async fn read_files(
     bundles::read_again(backup, store).await?;
     bundles::flush(backup, store).await?;
     for (name, text) in TEXTS {
-        store.keep_text(name, text).await.map_err(store_error)?;
+        store
+            .ensure_plain_text(name, text)
+            .await
+            .map_err(store_error)?;
     }
     let knowledge = &backup.connection().knowledge;
     knowledge.update(&store.to_string(), |known| {

@@ -139,7 +139,7 @@ pub fn save_recovery_key(key: &RecoveryKey, file: &Path) -> Result<()> {
 ///
 /// # Errors
 /// The address is not valid, or the saved origin cannot be read.
-pub fn is_made_from(root: &Path, url: &str, key: &RecoveryKey) -> Result<bool> {
+pub fn is_restored_from(root: &Path, url: &str, key: &RecoveryKey) -> Result<bool> {
     let layout = Layout::new(root);
     if !layout.settings().exists() {
         return Ok(false);
@@ -354,7 +354,7 @@ pub async fn originals(backup: &Backup, progress: impl Fn(u64, u64)) -> Result<O
 async fn open_with_key(store: BackupStore, key: &RecoveryKey) -> Result<BackupStore> {
     let contents = store.contents().await.map_err(store_error)?;
     let store = store.with_keys(seal_for(key), contents == Contents::Encrypted);
-    store.reach_to_read().await.map_err(store_error)?;
+    store.reach_read_only().await.map_err(store_error)?;
     // Damage is reported later, where the data is needed.
     let first = intact_copies(&store, &BranchRange::FIRST, 0, true).await;
     let has_nothing = matches!(first, Ok(None)) && !store.has_data().await.map_err(store_error)?;

@@ -283,7 +283,7 @@ async fn upload_claimed(
         };
         match put {
             Ok(()) => stored.push(original),
-            Err(error) if error.is_about_all() => break Err(store_error(error)),
+            Err(error) if error.affects_whole_backup() => break Err(store_error(error)),
             Err(_) if is_file_away(backup, &original.id) => {
                 queue.skip(original.id);
                 held.retain(|other| other.id != original.id);
@@ -321,7 +321,7 @@ async fn upload(
 ) -> (Upload, Result<(), BackupStoreError>) {
     let put = put(backup, store, &original).await;
     match put {
-        Err(error) if !error.is_about_all() => {
+        Err(error) if !error.affects_whole_backup() => {
             match files.repair_if_damaged(original.id).await {
                 Ok(true) => {
                     let again = self::put(backup, store, &original).await;

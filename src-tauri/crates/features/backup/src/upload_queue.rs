@@ -86,7 +86,7 @@ impl UploadQueue {
                 self.awaiting_consent.remove(id);
             }
             for (id, generation) in catalog.not_stored_with_needless(backup, &ids)? {
-                let local_size = originals.len(&id).map_err(LibraryError::Blob)?;
+                let local_size = originals.len(&id).map_err(LibraryError::Original)?;
                 if local_size.is_none() && catalog.is_needless(&id)? {
                     // No device has this version. But if another backup does, a person can bring it here by opening it.
                     if !catalog.stored(&id)?.is_empty() {

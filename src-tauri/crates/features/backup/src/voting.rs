@@ -149,7 +149,7 @@ pub async fn prepare(backup: &Backup) -> Result<Member> {
     ledger::store_up_to(backup, &store, backup.node().tip().height).await?;
     let member = kinfolio_node::new_bucket(&store.to_string());
     let voter = member.id.to_string();
-    let made = store.be_voter(&voter, member.key.to_bytes()).await;
+    let made = store.create_voter(&voter, member.key.to_bytes()).await;
     made.map_err(store_error)?;
     Ok(member)
 }

@@ -97,7 +97,7 @@ impl Details {
                 now,
                 sidecar: past.sidecar().and_then(packed::unpack),
                 is_caption_replaced: past
-                    .said_by_files()
+                    .values_from_files()
                     .flat_map(|change| &change.caption)
                     .any(|old| *old != photo.caption),
             })
@@ -262,12 +262,14 @@ fn current(photo: &PhotoFile, past: &Past) -> CurrentDetails {
         }),
         // Empty adjustments are written too after a reset, because the original itself may still have some.
         adjustments: (!photo.adjustments.is_none()
-            || past.said(|change| change.adjustments.is_some()))
+            || past.was_ever_set(|change| change.adjustments.is_some()))
         .then_some(photo.adjustments),
         fields: photo.fields.clone(),
         ..Described::default()
     };
-    let people = past.said_by_files().flat_map(|change| &change.add_people);
+    let people = past
+        .values_from_files()
+        .flat_map(|change| &change.add_people);
     let renamed = people.filter(|name| !photo.people.contains(name));
     let renamed = renamed.filter_map(|name| {
         let now = past.label_now(LabelKind::People, name)?;
@@ -289,15 +291,20 @@ fn current(photo: &PhotoFile, past: &Past) -> CurrentDetails {
 fn removed(photo: &PhotoFile, past: &Past) -> Removed {
     let labels = |list: LabelKind, current_labels: &[String]| {
         let mut removed_labels: Vec<String> = Vec::new();
-        for label in past.said_by_files().flat_map(|change| change.adds(list)) {
+        for label in past
+            .values_from_files()
+            .flat_map(|change| change.adds(list))
+        {
             if !current_labels.contains(label) && !removed_labels.contains(label) {
                 removed_labels.push(label.clone());
             }
         }
         removed_labels
     };
-    let had = |has_value: fn(&PhotoChange) -> bool| past.said_by_files().any(has_value);
-    let fields = past.said_by_files().flat_map(|change| change.fields.keys());
+    let had = |has_value: fn(&PhotoChange) -> bool| past.values_from_files().any(has_value);
+    let fields = past
+        .values_from_files()
+        .flat_map(|change| change.fields.keys());
     let fields = fields.filter(|name| !photo.fields.iter().any(|field| field.0 == **name));
     Removed {
         tags: labels(LabelKind::Tags, &photo.tags),

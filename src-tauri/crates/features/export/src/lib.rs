@@ -53,10 +53,10 @@ pub use details::xmp;
 pub use drawing::whole;
 pub use error::ExportError;
 pub use list::{ListRequest, Separators, photo_list, write_photo_list};
-pub use purpose::{Choices, Purpose};
+pub use purpose::{Purpose, SendOptions};
 pub use selecting::check;
 pub use template::{ParseTemplateError, TEMPLATE, Template};
-pub use zip::{Permit, zip};
+pub use zip::{DownloadPermit, zip};
 
 /// Largest number of failed photos that a job lists.
 pub const FAILED_MAX: usize = 10_000;

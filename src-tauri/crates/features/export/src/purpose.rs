@@ -15,7 +15,7 @@ pub enum Purpose {
     /// The family takes its photos elsewhere as it sees them: an export, a download or a drag.
     Export,
     /// Somebody sends, copies or prints a photo.
-    Send(Choices),
+    Send(SendOptions),
     /// A visitor downloads a photo from a link that allows originals.
     LinkOriginals,
     /// A visitor downloads a photo from a link that does not allow originals.
@@ -26,7 +26,7 @@ pub enum Purpose {
 
 /// What the sender has chosen for [`Purpose::Send`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Choices {
+pub struct SendOptions {
     /// The longest edge of pictures at most, in pixels; `None` for every pixel.
     pub edge: Option<u32>,
     /// Whether copies have the position.

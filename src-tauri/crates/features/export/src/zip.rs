@@ -41,7 +41,7 @@ const READ_AHEAD_BYTES: usize = 16 << 20;
 const TIME_RANGE: (i64, i64) = (315_576_000, 4_102_444_800);
 
 /// Somebody's right to a download, which can end while it runs.
-pub trait Permit: Send + Sync + 'static {
+pub trait DownloadPermit: Send + Sync + 'static {
     /// Whether the token or link is still valid.
     fn is_valid(&self) -> bool;
 
@@ -57,7 +57,7 @@ pub fn zip(
     exporter: &Exporter,
     photos: Selection,
     purpose: Purpose,
-    permit: impl Permit,
+    permit: impl DownloadPermit,
 ) -> ByteStream {
     let (sender, receiver) = mpsc::channel(4);
     let closing = exporter.tasks().closing();
@@ -101,7 +101,7 @@ struct Zip<P> {
     missing_list: String,
 }
 
-impl<P: Permit> Zip<P> {
+impl<P: DownloadPermit> Zip<P> {
     /// Writes all photos, then the list of missing files if there are any, and then the ZIP's directory.
     async fn write_all_photos(mut self, photos: Selection) -> io::Result<()> {
         let mut names = Names::default();

@@ -3,7 +3,7 @@
 //!
 //! Such a file may still be in transfer. An original never changes after its import, so a JPEG that is imported while a
 //! sync client is still writing it would be stored without its end. Callers therefore first ask [`is_temporary`] about
-//! the name, and then [`look_at`] about the content. [`why_left_out`] explains why a file is skipped.
+//! the name, and then [`inspect_content`] about the content. [`why_left_out`] explains why a file is skipped.
 
 use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom};
@@ -92,7 +92,7 @@ fn lowercase_name(path: &Path) -> String {
 }
 
 /// Whether a file is named like iCloud's `Photo Details.csv`, which says which photos in its folder are hidden.
-pub fn is_list_of_photos(path: &Path) -> bool {
+pub fn is_icloud_details_list(path: &Path) -> bool {
     crate::exports::has_details_list_name(path)
 }
 
@@ -125,7 +125,7 @@ pub fn why_left_out(path: &Path) -> Message {
 ///
 /// `name` is the name that the file has for people, which can differ from `path`. Only `.AAE` files are recognised by
 /// their name.
-pub fn look_at(path: &Path, name: &Path) -> io::Result<Arrival> {
+pub fn inspect_content(path: &Path, name: &Path) -> io::Result<Arrival> {
     let mut file = File::open(path)?;
     let size = file.metadata()?.len();
     let sniffed = sniff(&read_range(&mut file, 0, HEAD_BYTES)?);

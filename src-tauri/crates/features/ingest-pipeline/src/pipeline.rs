@@ -11,7 +11,7 @@
 //!   that describe a photo (XMP sidecars, Google Takeout's JSON) are read with it and count as left out, as do system
 //!   files such as `Thumbs.db`. Sidecars without a photo are imported like any file.
 //!
-//! The pipeline does not know the library's photos. It asks its caller through [`Duplicates`] and [`EarlierParts`].
+//! The pipeline does not know the library's photos. It asks its caller through [`Duplicates`] and [`EarlierTakeoutParts`].
 
 pub(crate) mod archives;
 mod doubt;
@@ -52,7 +52,7 @@ use thiserror::Error;
 use tokio::sync::mpsc;
 
 pub use duplicates::{Duplicates, Presence, Refusal};
-pub use earlier::{EarlierJson, EarlierParts};
+pub use earlier::{EarlierJson, EarlierTakeoutParts};
 pub use outcome::{
     Candidate, KnownFile, Outcome, Prepared, Progress, SourceFile, SourceSidecar, Summary,
 };
@@ -90,8 +90,8 @@ pub struct Pipeline {
     originals: OriginalStore,
     previews: PreviewStore,
     duplicates: Box<dyn Duplicates>,
-    /// See [`Self::with_earlier_parts`].
-    earlier: Option<Arc<dyn EarlierParts>>,
+    /// See [`Self::with_earlier_takeout_parts`].
+    earlier: Option<Arc<dyn EarlierTakeoutParts>>,
     /// See [`Self::with_entry`].
     entry: Option<LibraryEntry>,
     downloads_online_files: bool,
@@ -197,7 +197,7 @@ impl Pipeline {
     }
 
     /// Lets the pipeline pair the photos and JSON files of a Takeout with those that earlier imports have added.
-    pub fn with_earlier_parts(self, earlier: Arc<dyn EarlierParts>) -> Self {
+    pub fn with_earlier_takeout_parts(self, earlier: Arc<dyn EarlierTakeoutParts>) -> Self {
         Self {
             earlier: Some(earlier),
             ..self

@@ -130,7 +130,7 @@ impl Admission {
             Box::new(self.finder()),
             options,
         )
-        .with_earlier_parts(Arc::new(TakeoutParts::new(
+        .with_earlier_takeout_parts(Arc::new(TakeoutParts::new(
             ingest.clone(),
             self.policy.origin.clone(),
         )))

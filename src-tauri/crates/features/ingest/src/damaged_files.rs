@@ -249,6 +249,6 @@ fn is_encrypted_form(path: &Path, photo: &Path, size: u64) -> bool {
         read.is_ok() && str::from_utf8(&head).is_err_and(|error| error.error_len().is_some())
     };
     fits && !arriving::is_temporary(path)
-        && arriving::look_at(path, path).is_ok_and(|file| file == Arrival::Other)
+        && arriving::inspect_content(path, path).is_ok_and(|file| file == Arrival::Other)
         && is_binary()
 }

@@ -292,18 +292,18 @@ fn take_display_changes(
         hidden: incoming
             .hidden
             .take()
-            .filter(|_| !past.said(|by| by.hidden.is_some())),
+            .filter(|_| !past.was_ever_set(|by| by.hidden.is_some())),
         archived: incoming
             .archived
             .take()
-            .filter(|_| !past.said(|by| by.archived.is_some())),
+            .filter(|_| !past.was_ever_set(|by| by.archived.is_some())),
         ..PhotoChange::default()
     };
     let picture = PhotoChange {
         adjustments: incoming
             .adjustments
             .take()
-            .filter(|_| photo.is_picture() && !past.said(|by| by.adjustments.is_some())),
+            .filter(|_| photo.is_picture() && !past.was_ever_set(|by| by.adjustments.is_some())),
         separate: incoming.separate.take(),
         ..PhotoChange::default()
     };
@@ -336,7 +336,8 @@ fn new_details(view: &View, photo: &PhotoFile, incoming: PhotoChange) -> Result<
     new_details.fills.add_people =
         past.new_labels(LabelKind::People, &incoming.add_people, &photo.people);
     new_details.all = new_details.fills.clone();
-    let is_known = |sidecar: &Vec<u8>| past.knew(|by| by.sidecar.as_ref() == Some(sidecar));
+    let is_known =
+        |sidecar: &Vec<u8>| past.was_ever_known(|by| by.sidecar.as_ref() == Some(sidecar));
     new_details.all.sidecar = incoming.sidecar.filter(|sidecar| !is_known(sidecar));
     let NewDetails {
         fills,
@@ -347,9 +348,9 @@ fn new_details(view: &View, photo: &PhotoFile, incoming: PhotoChange) -> Result<
     // never had such a value, and is otherwise reported as differing.
     if let Some(caption) = incoming
         .caption
-        .filter(|caption| !past.said(|by| by.caption.as_ref() == Some(caption)))
+        .filter(|caption| !past.was_ever_set(|by| by.caption.as_ref() == Some(caption)))
     {
-        if past.said(|by| by.caption.is_some()) {
+        if past.was_ever_set(|by| by.caption.is_some()) {
             differing.push(messages::CAPTION_DIFFERS.with("told", &caption));
         } else {
             fills.caption = Some(caption.clone());
@@ -358,9 +359,9 @@ fn new_details(view: &View, photo: &PhotoFile, incoming: PhotoChange) -> Result<
     }
     if let Some(title) = incoming
         .title
-        .filter(|title| !past.said(|by| by.title.as_ref() == Some(title)))
+        .filter(|title| !past.was_ever_set(|by| by.title.as_ref() == Some(title)))
     {
-        if !photo.title.is_empty() || past.said(|by| by.title.is_some()) {
+        if !photo.title.is_empty() || past.was_ever_set(|by| by.title.is_some()) {
             differing.push(messages::TITLE_DIFFERS.with("told", &title));
         } else {
             (fills.title, all.title) = (Some(title.clone()), Some(title));
@@ -368,17 +369,17 @@ fn new_details(view: &View, photo: &PhotoFile, incoming: PhotoChange) -> Result<
     }
     if let Some(rating) = incoming
         .rating
-        .filter(|rating| !past.said(|by| by.rating == Some(*rating)))
+        .filter(|rating| !past.was_ever_set(|by| by.rating == Some(*rating)))
     {
-        if past.said(|by| by.rating.is_some()) {
+        if past.was_ever_set(|by| by.rating.is_some()) {
             differing.push(messages::RATING_DIFFERS.with("told", rating));
         } else {
             fills.rating = Some(rating);
         }
         all.rating = Some(rating);
     }
-    if incoming.favorite.is_some() && !past.said(|by| by.favorite == Some(true)) {
-        if past.said(|by| by.favorite.is_some()) {
+    if incoming.favorite.is_some() && !past.was_ever_set(|by| by.favorite == Some(true)) {
+        if past.was_ever_set(|by| by.favorite.is_some()) {
             differing.push(messages::FAVORITE_DIFFERS.into());
         } else {
             fills.favorite = Some(true);
@@ -387,8 +388,8 @@ fn new_details(view: &View, photo: &PhotoFile, incoming: PhotoChange) -> Result<
     }
     let taken = incoming.taken_at;
     let is_same = |by: &PhotoChange, wall_ms| by.taken_at.is_some_and(|at| at.wall_ms == wall_ms);
-    if let Some(at) = taken.filter(|at| !past.knew(|by| is_same(by, at.wall_ms))) {
-        if past.said(|by| by.taken_at.is_some()) {
+    if let Some(at) = taken.filter(|at| !past.was_ever_known(|by| is_same(by, at.wall_ms))) {
+        if past.was_ever_set(|by| by.taken_at.is_some()) {
             differing.push(messages::DATE_DIFFERS.with("told", at));
         } else {
             fills.taken_at = Some(at);
@@ -400,9 +401,9 @@ fn new_details(view: &View, photo: &PhotoFile, incoming: PhotoChange) -> Result<
     if let Some(at) = incoming
         .position
         .flatten()
-        .filter(|at| !past.knew(|by| is_same(by, *at)))
+        .filter(|at| !past.was_ever_known(|by| is_same(by, *at)))
     {
-        if past.said(|by| by.position.is_some()) {
+        if past.was_ever_set(|by| by.position.is_some()) {
             let place = format!("{:.5}, {:.5}", at.lat, at.lon);
             differing.push(messages::PLACE_DIFFERS.with("told", place));
         } else {
@@ -411,10 +412,10 @@ fn new_details(view: &View, photo: &PhotoFile, incoming: PhotoChange) -> Result<
         all.position = Some(Some(at));
     }
     for (name, value) in incoming.fields {
-        if past.said(|by| by.fields.get(&name) == Some(&value)) {
+        if past.was_ever_set(|by| by.fields.get(&name) == Some(&value)) {
             continue;
         }
-        if past.said(|by| by.fields.contains_key(&name)) {
+        if past.was_ever_set(|by| by.fields.contains_key(&name)) {
             let text = value.as_deref().unwrap_or_default();
             let message = messages::FIELD_DIFFERS.with("field", &name);
             differing.push(message.with("told", text));

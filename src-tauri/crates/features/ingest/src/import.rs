@@ -38,7 +38,7 @@ use source_snapshot::SourceSnapshot;
 
 pub use archives::UploadedArchives;
 pub use download::Download;
-pub use room::Needed;
+pub use room::SpaceEstimate;
 
 /// The longest time that [`room()`] spends counting files.
 const COUNTING_TIME_MAX: Duration = Duration::from_secs(5);
@@ -302,7 +302,7 @@ pub async fn start(ingest: &Ingest, request: Request) -> Result<Job> {
 ///
 /// # Errors
 /// That disk does not answer.
-pub async fn room(ingest: &Ingest, paths: Vec<PathBuf>) -> Result<(Needed, u64)> {
+pub async fn room(ingest: &Ingest, paths: Vec<PathBuf>) -> Result<(SpaceEstimate, u64)> {
     let root = ingest.layout().root().to_owned();
     let measure = move || {
         let needed = room::needed(&paths, &root, Instant::now() + COUNTING_TIME_MAX);

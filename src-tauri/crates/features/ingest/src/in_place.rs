@@ -186,7 +186,7 @@ impl FollowingFiles {
                 Instead::File(_) if *age < WRITING_TIME_MAX => {
                     let path = absence.file.path.clone();
                     let look = move || {
-                        arriving::look_at(&path, &path)
+                        arriving::inspect_content(&path, &path)
                             .is_ok_and(|file| file != Arrival::Incomplete)
                     };
                     in_place.unless_hanging(&absence.file, look) == Some(true)

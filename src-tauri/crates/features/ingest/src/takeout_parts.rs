@@ -2,7 +2,7 @@
 //! imported in any order.
 //!
 //! A Takeout is split into several archives, and a photo's JSON with its date and caption can be in another archive
-//! than the photo. The pipeline does not know the library, so it asks this module through [`EarlierParts`].
+//! than the photo. The pipeline does not know the library, so it asks this module through [`EarlierTakeoutParts`].
 //!
 //! If the archives are imported one by one, an album misses the photos that were already in the library. It also misses
 //! the photos of other archives if its own archive has some. A photo from the trash of Google Photos is left out only
@@ -18,7 +18,7 @@ use kinfolio_core::reading::query::SEARCH_LIMIT_MAX;
 use kinfolio_ingest_pipeline::late_json::{
     DescribedPhoto, EarlierJsons, LateJson, folder_name, is_edited_copy,
 };
-use kinfolio_ingest_pipeline::pipeline::{EarlierJson, EarlierParts};
+use kinfolio_ingest_pipeline::pipeline::{EarlierJson, EarlierTakeoutParts};
 use kinfolio_search::{Query, Sort};
 
 use crate::{Ingest, Origin};
@@ -35,7 +35,7 @@ pub(crate) struct TakeoutParts {
     jsons: OnceLock<EarlierJsons>,
 }
 
-impl EarlierParts for TakeoutParts {
+impl EarlierTakeoutParts for TakeoutParts {
     fn photos(&self, json: &LateJson) -> Vec<DescribedPhoto> {
         let view = self.ingest.projection().view();
         let Some(photo) = json

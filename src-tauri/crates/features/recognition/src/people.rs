@@ -105,7 +105,7 @@ pub async fn list(recognizer: &Recognizer) -> Result<Vec<Person>> {
 ///
 /// # Errors
 /// [`RecognitionError::GroupUnknown`].
-pub async fn one(recognizer: &Recognizer, id: GroupId) -> Result<(Person, Vec<Member>)> {
+pub async fn with_faces(recognizer: &Recognizer, id: GroupId) -> Result<(Person, Vec<Member>)> {
     let groups = grouping::groups(recognizer).await?;
     let read = move |view: &View| {
         let group = groups.all.get(&id);

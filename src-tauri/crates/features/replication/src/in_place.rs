@@ -159,7 +159,7 @@ async fn write_folder(replication: &Replication, folder: FolderId) -> Result<()>
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub fn for_any_folder(view: &View, id: &FileHash) -> Result<Option<PhotoFile>> {
+pub fn photo_safe_for_folder(view: &View, id: &FileHash) -> Result<Option<PhotoFile>> {
     match view.photo(id)? {
         Some(photo) if !photo.purged && !photo.trashed && !view.withholds_content(&photo)? => {
             Ok(Some(photo))
@@ -180,7 +180,9 @@ async fn write_file(replication: &Replication, file: &ListedFile) -> Result<bool
     // The photo may have been hidden or trashed since the person asked for the folder.
     let id = file.id;
     let shown = replication.showing_hidden(false);
-    let photo = shown.read(move |view| for_any_folder(view, &id)).await?;
+    let photo = shown
+        .read(move |view| photo_safe_for_folder(view, &id))
+        .await?;
     let (handle, file) = (replication.clone(), file.clone());
     let Some(photo) = photo else {
         let give_up = move || handle.stores().in_place.mark(&[file], Mark::Deleted);

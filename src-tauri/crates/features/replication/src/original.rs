@@ -88,9 +88,9 @@ async fn download_claimed(claim: &Claim, photo: &PhotoFile) -> Result<()> {
         match store(replication, photo.id, offset, incoming.pieces()).await {
             // The bytes of an earlier attempt may have been the wrong ones. They are deleted now, so start again
             // without blaming the source.
-            Err(LibraryError::Blob(OriginalError::Mismatch { .. })) if offset > 0 => {}
+            Err(LibraryError::Original(OriginalError::Mismatch { .. })) if offset > 0 => {}
             // One of the sources holds other bytes under this id.
-            Err(LibraryError::Blob(OriginalError::Mismatch { .. })) => {
+            Err(LibraryError::Original(OriginalError::Mismatch { .. })) => {
                 let senders = senders.all();
                 tracing::warn!(id = %photo.id, givers = ?senders, "a downloaded original does not match its id");
                 request_check(replication, photo.id, &senders);

@@ -11,7 +11,7 @@ use std::collections::{BTreeSet, HashSet};
 use std::time::Duration;
 
 use kinfolio_catalog::{FileHash, LibraryEdit, PhotoFile, Placement};
-use kinfolio_core::copies::suspects::DOUBTS_MAX;
+use kinfolio_core::copies::suspects::SUSPECTS_MAX;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::household::settings::placement;
 use kinfolio_core::stores::in_place::Presence;
@@ -99,7 +99,7 @@ impl Worker<Replication> for Repairing {
     }
 }
 
-/// Up to `DOUBTS_MAX` originals that the ledger lists as absent here although this device should hold them. They are
+/// Up to `SUSPECTS_MAX` originals that the ledger lists as absent here although this device should hold them. They are
 /// tried again after each start.
 async fn lost_before(replication: &Replication) -> Result<BTreeSet<FileHash>> {
     if placement(replication) != Placement::All {
@@ -109,7 +109,7 @@ async fn lost_before(replication: &Replication) -> Result<BTreeSet<FileHash>> {
     let absent = replication.read(move |view| {
         let mut lost = BTreeSet::new();
         for id in view.absent(this_device)? {
-            if lost.len() < DOUBTS_MAX && !view.is_needless(&id)? {
+            if lost.len() < SUSPECTS_MAX && !view.is_needless(&id)? {
                 lost.insert(id);
             }
         }

@@ -1,7 +1,7 @@
 //! Exports: their photos and progress.
 
 use kinfolio_library::catalog::FileHash;
-use kinfolio_library::export::{self, Choices, Job, JobState, Purpose};
+use kinfolio_library::export::{self, Job, JobState, Purpose, SendOptions};
 use kinfolio_library::import::path_text;
 use serde::{Deserialize, Serialize};
 
@@ -124,7 +124,7 @@ impl TryFrom<FormatBody> for Purpose {
         match (format, size) {
             (FormatName::Shown, None) => Ok(Self::Export),
             (FormatName::Originals, None) => Ok(Self::Originals),
-            (FormatName::Jpeg, None | Some(1..)) => Ok(Self::Send(Choices {
+            (FormatName::Jpeg, None | Some(1..)) => Ok(Self::Send(SendOptions {
                 edge: size,
                 place,
                 people,

@@ -174,8 +174,8 @@ impl From<&LostFile> for LostFileBody {
     fn from(file: &LostFile) -> Self {
         Self {
             name: file.name.to_owned(),
-            detail: file.said.to_string(),
-            said: (&file.said).into(),
+            detail: file.message.to_string(),
+            said: (&file.message).into(),
             repaired: file.is_repaired,
         }
     }

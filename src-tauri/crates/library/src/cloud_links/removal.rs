@@ -164,7 +164,7 @@ async fn carry_out(library: &Library, due: Due) -> Result<()> {
             .insert(id.0, (due.end.is_some(), due.photos));
     } else if due.end.is_some() {
         record(library, id, Step::Removed).await?;
-        let others = folder.delete_expired_neighbours(now_ms() / 1000).await;
+        let others = folder.delete_expired_links(now_ms() / 1000).await;
         others.map_err(store_error)?;
     } else {
         record(library, id, Step::FilesRemoved(due.photos)).await?;

@@ -1,7 +1,7 @@
 //! The household's settings. A change applies on all devices once it is in the ledger.
 
 use jiff::tz::TimeZone;
-use kinfolio_backup::choice::{self, check_kind};
+use kinfolio_backup::choice::{self, check_encryption};
 use kinfolio_catalog::{
     DeviceId, EditId, FeatureLevel, SettingConflict, SettingsChange, SettingsError,
 };
@@ -93,7 +93,7 @@ pub async fn change_settings(library: &Library, mut change: SettingsChange) -> R
         let before = settings(library.core());
         let encrypted = change.backup_encrypted.unwrap_or(before.backup_encrypted);
         if let Some(backup) = change.backup.clone().unwrap_or(before.backup) {
-            check_kind(library.backup(), &backup, encrypted).await?;
+            check_encryption(library.backup(), &backup, encrypted).await?;
         }
     }
     for &device in change.placements.keys() {

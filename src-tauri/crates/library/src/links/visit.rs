@@ -17,7 +17,7 @@ use kinfolio_core::reading::query::Found;
 use kinfolio_core::reading::selection::Selection;
 use kinfolio_core::services::ByteStream;
 use kinfolio_environment::PerProcess;
-use kinfolio_export::{Permit, Purpose};
+use kinfolio_export::{DownloadPermit, Purpose};
 use kinfolio_formats::sniff::sniff;
 use kinfolio_ingest::upload::space::Space;
 use kinfolio_ingest::upload::{self, Upload};
@@ -287,7 +287,7 @@ struct Download {
     visit: Visit,
 }
 
-impl Permit for Download {
+impl DownloadPermit for Download {
     fn is_valid(&self) -> bool {
         Visit::of(&self.library, &self.visit.secret).is_ok()
     }

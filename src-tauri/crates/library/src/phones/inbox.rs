@@ -301,7 +301,8 @@ impl Inbox {
             // A damaged photo, or one in an unknown format, may be all that its owner has.
             let is_meant_as_photo = has_media_name(name) && fs::metadata(&source)?.len() > 0;
             Ok(!arriving::is_temporary(name)
-                && (is_meant_as_photo || arriving::look_at(&source, name)? != Arrival::Other))
+                && (is_meant_as_photo
+                    || arriving::inspect_content(&source, name)? != Arrival::Other))
         });
         if !look.await? {
             return Ok(false);

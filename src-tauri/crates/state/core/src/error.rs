@@ -258,10 +258,10 @@ pub enum LibraryError {
     Index(#[from] IndexError),
     /// The store of originals failed.
     #[error(transparent)]
-    Blob(OriginalError),
+    Original(OriginalError),
     /// The previews failed.
     #[error(transparent)]
-    Thumb(PreviewError),
+    Preview(PreviewError),
     /// An error that only one feature has.
     #[error(transparent)]
     Feature(Box<dyn FeatureError>),

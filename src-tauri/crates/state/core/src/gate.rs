@@ -42,7 +42,7 @@ pub enum Share {
     Ask,
     /// The request does not mention links. Released commands and routes have applied such changes, so the person is
     /// asked only if a link would show a hidden, trashed or purged photo.
-    Unsaid,
+    Unspecified,
     /// The person agrees.
     Yes,
 }

@@ -55,7 +55,7 @@ async fn told(
     let error = match request {
         "list" => backup.reach().await,
         "read" => backup.verify_original(id, 10).await,
-        "measure" => backup.measure_original(id, 10).await,
+        "measure" => backup.check_original_metadata(id, 10).await,
         "delete" => backup.delete_original(id).await,
         _ => backup.is_conditional().await.map(drop),
     };

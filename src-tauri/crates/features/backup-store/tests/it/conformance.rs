@@ -93,7 +93,7 @@ async fn registers_are_swapped(backup: &BackupStore, swaps: bool) {
     }
     probed.unwrap();
     assert!(!backup.is_voter("b").await.unwrap());
-    backup.be_voter("b", [1; 32]).await.unwrap();
+    backup.create_voter("b", [1; 32]).await.unwrap();
     assert!(backup.is_voter("b").await.unwrap());
     assert!(!backup.is_voter("c").await.unwrap());
     assert!(backup.register("b", "1").await.unwrap().is_none());
@@ -240,10 +240,10 @@ async fn checkpoints_stay_until_they_are_deleted(backup: &BackupStore) {
         matches!(missing, BackupStoreError::Missing { .. }),
         "{missing}"
     );
-    assert!(!backup.has_card(0).await.unwrap());
+    assert!(!backup.has_manifest(0).await.unwrap());
     let create = |text: &'static str| backup.create_manifest(0, text.into());
     assert!(create("ours").await.unwrap() && create("ours").await.unwrap());
-    assert!(!create("theirs").await.unwrap() && backup.has_card(0).await.unwrap());
+    assert!(!create("theirs").await.unwrap() && backup.has_manifest(0).await.unwrap());
     assert_eq!(backup.manifest(0).await.unwrap(), "ours");
     for length in [5, 9 * MIB + 3] {
         let (_, bytes) = original(length, 5);

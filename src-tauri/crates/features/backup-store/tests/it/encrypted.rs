@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use futures_util::TryStreamExt;
-use kinfolio_backup_store::{BackupStore, BackupStoreError, OriginalId, Put, Seal};
+use kinfolio_backup_store::{BackupKeys, BackupStore, BackupStoreError, OriginalId, Put};
 
 use crate::conformance::{folder, original, pieces, suite, whole};
 
@@ -49,7 +49,7 @@ async fn put(backup: &BackupStore, length: usize, seed: u64) -> (OriginalId, Vec
 async fn a_replaced_key_opens_only_what_was_written_before() {
     let store = BackupStore::in_memory();
     let first = key();
-    let seal = Arc::new(Seal::new(&first));
+    let seal = Arc::new(BackupKeys::new(&first));
     let ours = store.clone().with_keys(seal.clone(), true);
     let old = store.encrypted(&first);
     ours.reach().await.unwrap();
@@ -226,14 +226,14 @@ async fn tampered_objects_are_rejected() {
     backup.verify_original(other, size).await.unwrap();
 
     // Checking only its length is fast.
-    backup.measure_original(id, size).await.unwrap();
-    let short = backup.measure_original(id, size + 1).await;
+    backup.check_original_metadata(id, size).await.unwrap();
+    let short = backup.check_original_metadata(id, size + 1).await;
     assert!(
         matches!(short, Err(BackupStoreError::Damaged { .. })),
         "{short:?}"
     );
     let nowhere = backup
-        .measure_original(OriginalId::new([9; 32]), size)
+        .check_original_metadata(OriginalId::new([9; 32]), size)
         .await;
     assert!(
         matches!(nowhere, Err(BackupStoreError::Missing { .. })),

@@ -57,7 +57,7 @@ async fn nothing_is_stored_below_a_mount_point_that_is_unmounted_during_an_uploa
             let left = fs::read_dir(dir.path().join("mount")).unwrap().count();
             assert_eq!(left, 0, "encrypted: {encrypted}, {size} bytes");
             // It also does not count as a backup that has lost the original.
-            let found = backup.measure_original(id, size as u64).await;
+            let found = backup.check_original_metadata(id, size as u64).await;
             assert!(
                 matches!(found, Err(BackupStoreError::Replaced { .. })),
                 "{found:?}"

@@ -214,7 +214,7 @@ async fn add_segment(
 /// so it is no gap: it stops the restore, and the error says how many blocks before it are valid. Errors about the
 /// whole backup are returned unchanged.
 fn explain_segment_error(blocks: u64, error: LibraryError) -> LibraryError {
-    let is_about_one = as_store_error(&error).is_some_and(|error| !error.is_about_all())
+    let is_about_one = as_store_error(&error).is_some_and(|error| !error.affects_whole_backup())
         || error.of_feature::<SegmentError>().is_some();
     if !is_about_one {
         return error;

@@ -114,7 +114,7 @@ pub(super) async fn download(
 ) -> Result<bool> {
     let originals = OriginalStore::open(root).map_err(|error| original_error(root, error))?;
     let bytes = match store.original(id, size).await {
-        Err(error) if !error.is_about_all() => return Ok(false),
+        Err(error) if !error.affects_whole_backup() => return Ok(false),
         bytes => bytes.map_err(store_error)?,
     };
     // The original store sees only a text, so the backup's own error is kept here.
@@ -127,7 +127,7 @@ pub(super) async fn download(
     let stored: Result<_, OriginalError> = originals.put_stream(bytes).await;
     match (stored, failure) {
         (Ok(_), _) => Ok(true),
-        (Err(_), Some(error)) if !error.is_about_all() => Ok(false),
+        (Err(_), Some(error)) if !error.affects_whole_backup() => Ok(false),
         (Err(_), Some(error)) => Err(store_error(error)),
         (Err(error), None) => Err(original_error(root, error)),
     }

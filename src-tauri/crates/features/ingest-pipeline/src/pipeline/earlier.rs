@@ -19,7 +19,7 @@ use kinfolio_stores::metadata;
 use super::Pipeline;
 
 /// Searches the library for the files that earlier imports have added from other archives of a Takeout.
-pub trait EarlierParts: Send + Sync {
+pub trait EarlierTakeoutParts: Send + Sync {
     /// The photo that a JSON file describes, and its edited versions.
     fn photos(&self, json: &LateJson) -> Vec<DescribedPhoto>;
 

@@ -17,7 +17,7 @@ const OVERHEAD_BYTES: u64 = 250_000;
 
 /// What an import would add to the library if all its files are new.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Needed {
+pub struct SpaceEstimate {
     /// The number of files.
     pub files: u64,
     /// Bytes if they are copied.
@@ -31,8 +31,8 @@ pub struct Needed {
 }
 
 /// Counts the files in `paths`, except those in the folder `library`, until the `deadline`.
-pub fn needed(paths: &[PathBuf], library: &Path, deadline: Instant) -> Needed {
-    let mut needed = Needed::default();
+pub fn needed(paths: &[PathBuf], library: &Path, deadline: Instant) -> SpaceEstimate {
+    let mut needed = SpaceEstimate::default();
     // Look at the likely locations of a backup first, because the deadline may pass before the walk reaches them.
     for path in paths.iter().take_while(|_| Instant::now() <= deadline) {
         needed.backups.extend(Backup::containing(path));
@@ -59,13 +59,13 @@ pub fn needed(paths: &[PathBuf], library: &Path, deadline: Instant) -> Needed {
             }
         }
     }
-    Needed {
+    SpaceEstimate {
         is_complete: true,
         ..needed
     }
 }
 
-impl Needed {
+impl SpaceEstimate {
     fn count(&mut self, path: &Path) {
         let found = path.metadata().ok();
         let Some(size) = found.filter(Metadata::is_file).map(|file| file.len()) else {
@@ -115,7 +115,7 @@ mod tests {
             let file = File::create(folder.path().join(name)).unwrap();
             file.set_len(1_000_000).unwrap();
         }
-        let expected = Needed {
+        let expected = SpaceEstimate {
             files: 2,
             bytes: 2_500_000,
             bytes_in_place: 1_500_000,

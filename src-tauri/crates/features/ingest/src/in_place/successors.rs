@@ -57,7 +57,7 @@ pub(super) fn is_wanted(ingest: &Ingest, view: &View, absence: &Absence) -> Resu
 
 /// Whether the end of a file is missing, as while a program writes it.
 pub(super) fn is_incomplete(path: &Path) -> bool {
-    arriving::look_at(path, path).is_ok_and(|file| file == Arrival::Incomplete)
+    arriving::inspect_content(path, path).is_ok_and(|file| file == Arrival::Incomplete)
 }
 
 /// Lists absent files as damaged if they are still there under other endings, but are no photos any more.

@@ -37,7 +37,7 @@ use crate::error::IngestError;
 use crate::{Ingest, Origin};
 
 /// How long an upload is kept after its last change.
-pub const KEPT: Duration = Duration::from_secs(24 * 60 * 60);
+pub const RETENTION: Duration = Duration::from_secs(24 * 60 * 60);
 
 /// A crash loses at most this many bytes of an upload.
 const SYNC_BYTES: u64 = 32 << 20;
@@ -430,12 +430,12 @@ impl Worker<Ingest> for Expiring {
                 }
             }
             let now = SystemTime::from(kinfolio_environment::now());
-            changed.retain(|_, time| now.duration_since(*time).is_ok_and(|age| age > KEPT));
+            changed.retain(|_, time| now.duration_since(*time).is_ok_and(|age| age > RETENTION));
             Ok(changed)
         });
         for id in expired.await?.into_keys() {
             UploadGuard::take(ingest, id).await.delete().await?;
         }
-        Ok(Next::After(KEPT / 24))
+        Ok(Next::After(RETENTION / 24))
     }
 }

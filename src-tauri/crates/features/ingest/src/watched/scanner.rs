@@ -239,7 +239,7 @@ impl Scanner {
                 // tell.
                 if !has_media_name(&path)
                     && !is_online_only(&path)
-                    && arriving::look_at(&path, &path).ok() == Some(Arrival::Other)
+                    && arriving::inspect_content(&path, &path).ok() == Some(Arrival::Other)
                 {
                     self.left_out.add(&path, arriving::why_left_out(&path));
                 }
@@ -283,7 +283,7 @@ impl Scanner {
         let lists = self
             .waiting
             .keys()
-            .filter(|path| arriving::is_list_of_photos(path));
+            .filter(|path| arriving::is_icloud_details_list(path));
         // Photos wait while a list beside them, such as iCloud's `Photo Details.csv`, is being written. The list may
         // say that they are hidden.
         let with_new_list: BTreeSet<_> = lists
@@ -292,7 +292,7 @@ impl Scanner {
         let mut arrived_lists = Vec::new();
         let mut sidecars = BTreeSet::new();
         for (path, mut file) in std::mem::take(&mut self.waiting) {
-            let is_list = arriving::is_list_of_photos(&path);
+            let is_list = arriving::is_icloud_details_list(&path);
             let waits = !is_list
                 && path
                     .parent()
@@ -307,7 +307,7 @@ impl Scanner {
                     others.push(fingerprint);
                     continue;
                 } else if file.due <= now {
-                    match arriving::look_at(&path, &path) {
+                    match arriving::inspect_content(&path, &path) {
                         Ok(Arrival::Other) => {
                             others.push(seen::left_out(fingerprint, &messages::NO_PHOTO.into()));
                             self.left_out.add(&path, arriving::why_left_out(&path));

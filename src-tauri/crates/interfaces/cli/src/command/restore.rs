@@ -96,25 +96,26 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
         .to_string();
     let device = args.device.clone().unwrap_or_else(device_name);
     let bar = output.bar("{wide_bar} {human_pos}/{human_len} originals  {msg}");
-    let (mut from_checkpoint, others, left_out) = if restore::is_made_from(root, &address, &key)? {
-        (false, Vec::new(), Vec::new())
-    } else {
-        let show = |blocks| bar.set_message(counted(blocks, "block", "blocks"));
-        let device = restore::NewDevice {
-            name: &device,
-            mode: restore::RestoreMode::of(args.read_only, args.ask_for_folders),
+    let (mut from_checkpoint, others, left_out) =
+        if restore::is_restored_from(root, &address, &key)? {
+            (false, Vec::new(), Vec::new())
+        } else {
+            let show = |blocks| bar.set_message(counted(blocks, "block", "blocks"));
+            let device = restore::NewDevice {
+                name: &device,
+                mode: restore::RestoreMode::of(args.read_only, args.ask_for_folders),
+            };
+            let restored = restore::restore(root, &address, None, &key, device, &show).await;
+            let Restored {
+                household,
+                from_checkpoint,
+                others,
+                left_out,
+                ..
+            } = restored?;
+            bar.suspend(|| open_to_use(output, root, &household));
+            (from_checkpoint, others, left_out)
         };
-        let restored = restore::restore(root, &address, None, &key, device, &show).await;
-        let Restored {
-            household,
-            from_checkpoint,
-            others,
-            left_out,
-            ..
-        } = restored?;
-        bar.suspend(|| open_to_use(output, root, &household));
-        (from_checkpoint, others, left_out)
-    };
     let show = |here, all| {
         bar.set_length(all);
         bar.set_position(here);

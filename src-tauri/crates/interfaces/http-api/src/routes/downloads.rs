@@ -14,7 +14,7 @@ use kinfolio_library::access::Grant;
 use kinfolio_library::catalog::{FileHash, PhotoFile};
 use kinfolio_library::edit::Selection;
 use kinfolio_library::export::copy::{self, Content, PhotoCopy};
-use kinfolio_library::export::{self, ExportError, ExportId, Permit, Purpose};
+use kinfolio_library::export::{self, DownloadPermit, ExportError, ExportId, Purpose};
 use kinfolio_library::{Library, LibraryError, browse};
 use parking_lot::Mutex;
 
@@ -44,7 +44,7 @@ struct Prepared {
 
 struct SignedIn(Caller, Library);
 
-impl Permit for SignedIn {
+impl DownloadPermit for SignedIn {
     fn is_valid(&self) -> bool {
         self.0.is_valid(&self.1)
     }

@@ -52,7 +52,7 @@ pub(crate) async fn face_group(
     Query(params): Query<FacesParams>,
 ) -> Result<Json<GroupFaces>, Problem> {
     let limit = bounded(params.limit, FACES_DEFAULT, SEARCH_LIMIT_MAX)?;
-    let (person, members) = people::one(library.recognizer(), group_id(&id)?).await?;
+    let (person, members) = people::with_faces(library.recognizer(), group_id(&id)?).await?;
     Ok(Json(GroupFaces {
         group: person.into(),
         faces: members

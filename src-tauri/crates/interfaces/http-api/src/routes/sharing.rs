@@ -29,7 +29,7 @@ pub(crate) struct ShareParams {
 impl ShareParams {
     /// For a change of photos that the caller has chosen.
     pub(super) fn or_unsaid(self) -> edit::Share {
-        self.share.map_or(edit::Share::Unsaid, Into::into)
+        self.share.map_or(edit::Share::Unspecified, Into::into)
     }
 
     /// For a change whose caller has not chosen the photos that a link gains, such as merging two labels.

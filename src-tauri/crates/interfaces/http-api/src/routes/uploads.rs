@@ -267,7 +267,7 @@ fn progress_headers(progress: &Progress) -> HeaderMap {
 
 fn expires() -> [(&'static str, String); 1] {
     let end = kinfolio_environment::now()
-        .saturating_add(resumable::KEPT)
+        .saturating_add(resumable::RETENTION)
         .unwrap_or(Timestamp::MAX);
     [(
         "upload-expires",

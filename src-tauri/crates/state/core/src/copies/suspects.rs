@@ -13,7 +13,7 @@ use crate::payload::PHOTOS_PER_PAYLOAD;
 
 /// The most reports that are kept for this device, and for the backup. A dropped report is made again when the file is
 /// next read, or by the next scrub.
-pub const DOUBTS_MAX: usize = PHOTOS_PER_PAYLOAD;
+pub const SUSPECTS_MAX: usize = PHOTOS_PER_PAYLOAD;
 
 /// The copies to check.
 #[derive(Debug, Default)]
@@ -56,7 +56,7 @@ impl SuspectCopies {
     fn add(&self, select: impl Fn(&mut Reported) -> &mut BTreeSet<FileHash>, id: FileHash) {
         self.reported.send_if_modified(|reported| {
             let copies = select(reported);
-            copies.len() < DOUBTS_MAX && copies.insert(id)
+            copies.len() < SUSPECTS_MAX && copies.insert(id)
         });
     }
 

@@ -114,7 +114,7 @@ impl LibraryError {
             Self::BadQuery(_) => Code::BadInput("bad_query"),
             Self::Index(IndexError::Cursor(_)) => Code::BadInput("bad_cursor"),
             Self::UploadBroken { .. } => Code::BadInput("upload_broken"),
-            Self::Blob(OriginalError::Empty { .. }) => Code::BadInput("empty_file"),
+            Self::Original(OriginalError::Empty { .. }) => Code::BadInput("empty_file"),
             Self::Catalog(error) if error.is_disk_full() => Code::DiskFull,
             Self::Index(error) if error.is_disk_full() => Code::DiskFull,
             Self::DiskFull { .. }
@@ -131,8 +131,8 @@ impl LibraryError {
             | Self::Submit(_)
             | Self::Catalog(_)
             | Self::Index(_)
-            | Self::Blob(_)
-            | Self::Thumb(_)
+            | Self::Original(_)
+            | Self::Preview(_)
             | Self::DamagedFile { .. }
             | Self::Io { .. } => Code::Internal,
         }

@@ -63,7 +63,7 @@ pub fn original_error(root: &Path, error: OriginalError) -> LibraryError {
             path: root.to_path_buf(),
         },
         OriginalError::Upload { reason } => LibraryError::UploadBroken { detail: reason },
-        other => LibraryError::Blob(other),
+        other => LibraryError::Original(other),
     }
 }
 
@@ -84,6 +84,6 @@ pub fn preview_error(root: &Path, error: PreviewError) -> LibraryError {
         }
         PreviewError::NoPreview { id, reason } => LibraryError::NoPreview { id, reason },
         PreviewError::Original(error) => original_error(root, error),
-        other @ PreviewError::Io { .. } => LibraryError::Thumb(other),
+        other @ PreviewError::Io { .. } => LibraryError::Preview(other),
     }
 }

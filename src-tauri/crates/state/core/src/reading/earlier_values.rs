@@ -64,7 +64,7 @@ impl Past {
     /// Whether `matches` accepts any change by a person or a file, including the metadata with which the photo was
     /// added. The date and the position in that first file do not count: they are measurements, and later corrections
     /// replace them.
-    pub fn said(&self, matches: impl Fn(&PhotoChange) -> bool) -> bool {
+    pub fn was_ever_set(&self, matches: impl Fn(&PhotoChange) -> bool) -> bool {
         let without_measurements = PhotoChange {
             taken_at: None,
             position: None,
@@ -79,8 +79,8 @@ impl Past {
         later.any(|later| matches!(later, LaterChange::Change(change) if matches(change)))
     }
 
-    /// As [`Past::said`], but the date and the position in the first file count too.
-    pub fn knew(&self, matches: impl Fn(&PhotoChange) -> bool) -> bool {
+    /// As [`Past::was_ever_set`], but the date and the position in the first file count too.
+    pub fn was_ever_known(&self, matches: impl Fn(&PhotoChange) -> bool) -> bool {
         matches(&self.file) || self.changes().any(matches)
     }
 
@@ -126,12 +126,14 @@ impl Past {
 
     /// The last whole sidecar that was imported with the photo, packed.
     pub fn sidecar(&self) -> Option<&[u8]> {
-        let all = self.said_by_files().filter_map(|by| by.sidecar.as_deref());
+        let all = self
+            .values_from_files()
+            .filter_map(|by| by.sidecar.as_deref());
         all.last()
     }
 
     /// The values from the photo's files and sidecars, oldest first.
-    pub fn said_by_files(&self) -> impl Iterator<Item = &PhotoChange> {
+    pub fn values_from_files(&self) -> impl Iterator<Item = &PhotoChange> {
         let later = self.later.iter().filter_map(|later| match later {
             LaterChange::Found(change) => Some(&**change),
             LaterChange::Change(_) | LaterChange::Moved(_) => None,

@@ -168,6 +168,6 @@ async fn submit(core: &Core, payloads: Vec<Bytes>) -> Result<Sent> {
 pub async fn record_settings(core: &Core, change: SettingsChange) -> Result<CommitState> {
     let edit = LibraryEdit::Settings(change.checked()?);
     let payloads = vec![edit.encode_on(edit_context())];
-    let (sent, _) = send_for(core, &Cause::Person(Share::Unsaid), payloads).await?;
+    let (sent, _) = send_for(core, &Cause::Person(Share::Unspecified), payloads).await?;
     Ok(sent.settled)
 }

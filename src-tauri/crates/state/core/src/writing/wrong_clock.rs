@@ -25,7 +25,7 @@ fn behind_ms() -> Option<i64> {
 /// Corrects the clock differences in `members` if this device's clock is certainly wrong: this device is reported as
 /// behind, and no other device as ahead. Returns true if the clock is wrong and no other device has measured by how
 /// much.
-pub fn put_right(here: DeviceId, members: &mut [MemberStatus]) -> bool {
+pub fn correct_clock_differences(here: DeviceId, members: &mut [MemberStatus]) -> bool {
     let Some(behind) = behind_ms() else {
         return false;
     };

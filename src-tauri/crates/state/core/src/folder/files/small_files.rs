@@ -86,7 +86,7 @@ pub struct LostFile {
     /// See [`SmallFile::name`].
     pub name: &'static str,
     /// What the loss means, and what people should do.
-    pub said: Message,
+    pub message: Message,
     /// Whether Kinfolio has put it back, so that nobody has to act.
     pub is_repaired: bool,
 }
@@ -120,7 +120,7 @@ pub fn lost(root: &Path) -> Vec<LostFile> {
         };
         is_recent.then(|| LostFile {
             name: file.name,
-            said: text.with("name", file.name),
+            message: text.with("name", file.name),
             is_repaired,
         })
     };
