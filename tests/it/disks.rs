@@ -1,21 +1,21 @@
 //! Backups on disks that come and go: an empty mount point, another disk or an older copy in the backup's
 //! place is noticed, no original goes because of it, and each of several disks restores the household.
 
+mod marker;
+mod new_disk;
+
 use std::collections::BTreeMap;
 use std::fs;
-use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
 use harness::disk::other_disk;
-use harness::house::{self, days, seconds};
+use harness::house::{self, seconds};
 use harness::http::Client;
-use harness::library::{Household, eventually, flip, ran};
+use harness::library::{Household, eventually, ran};
 use serde_json::{Value, json};
 use tempfile::TempDir;
-
-use crate::turns::family::files;
 
 /// Time enough to notice another disk. A device looks at least every ten seconds.
 const NOTICE: Duration = seconds(15);
@@ -406,127 +406,6 @@ fn one_missing_original_triggers_a_check_of_the_whole_backup() {
     assert!(holds(&backup.mount, &originals), "all are there again");
 }
 
-/// As the released version left them.
-#[test]
-fn backups_without_a_marker_are_adopted_based_on_their_contents() {
-    let backup = Backup::new(false);
-    let home = &backup.home;
-    let node = home.serve();
-    let originals = import(home, 4);
-    all_is_there(&node.client());
-    assert!(node.terminate().success());
-    let mark = backup.mount.join("kinfolio-backup");
-    fs::remove_file(&mark).unwrap();
-    let lost = originals.keys().next().unwrap();
-    let file = backup
-        .mount
-        .join("originals")
-        .join(&lost[..2])
-        .join(&lost[2..4])
-        .join(lost);
-    fs::remove_file(&file).unwrap();
-    let node = home.serve();
-    house::settle();
-    assert!(mark.exists(), "it has a mark again");
-    assert!(holds(&backup.mount, &originals), "it was checked");
-    all_is_there(&node.client());
-    assert!(node.terminate().success());
-
-    // Somebody else's is not.
-    let other = Backup::new(false);
-    let node = other.home.serve();
-    import(&other.home, 1);
-    all_is_there(&node.client());
-    assert!(node.terminate().success());
-    backup.unplug("ours");
-    fs::remove_dir(&backup.mount).unwrap();
-    copy(&other.mount, &backup.mount);
-    let before = fs::read_dir(backup.mount.join("ledger")).unwrap().count();
-    let node = home.serve();
-    let said = trouble_with(&node.client(), "another household");
-    assert!(said.contains(&backup.url()), "{said}");
-    let refused = home.run(["household", "--add-disk"]).exited(1).stderr;
-    assert!(refused.contains("another household"), "{refused}");
-    import(home, 2);
-    assert_eq!(
-        fs::read_dir(backup.mount.join("ledger")).unwrap().count(),
-        before
-    );
-}
-
-#[test]
-fn a_marker_that_is_deleted_emptied_or_damaged_is_written_again() {
-    let backup = Backup::new(false);
-    let home = &backup.home;
-    let node = home.serve();
-    let originals = import(home, 2);
-    all_is_there(&node.client());
-    let marker = backup.mount.join("kinfolio-backup");
-    let read = || serde_json::from_slice::<Value>(&fs::read(&marker).unwrap()).unwrap();
-    let good = read();
-    let with = |field: &str, value: &str| {
-        let mut changed = good.clone();
-        changed[field] = value.into();
-        Some(changed.to_string())
-    };
-    for content in [
-        None,
-        Some(String::new()),
-        Some("{".to_owned()),
-        with("household", "0123456789abcdef0123456789abcdef"),
-        with("disk", "../3f2a9"),
-    ] {
-        fs::remove_file(&marker).unwrap();
-        if let Some(content) = &content {
-            fs::write(&marker, content).unwrap();
-        }
-        all_is_there(&node.client());
-        assert_eq!(read()["household"], good["household"], "{content:?}");
-        assert_ne!(read()["disk"], "../3f2a9");
-        assert_eq!(listed(&node.client()), [("first".to_owned(), 2)]);
-    }
-    assert!(holds(&backup.mount, &originals));
-}
-
-#[test]
-fn the_marker_of_an_encrypted_backup_is_written_again() {
-    let backup = Backup::new(true);
-    let home = &backup.home;
-    let node = home.serve();
-    node.hold("Ledger");
-    house::settle();
-    let early = files(&backup.mount.join("sealed"));
-    node.release("Ledger");
-    import(home, 1);
-    all_is_there(&node.client());
-    let damages: [fn(&Path); 3] = [
-        |file| fs::remove_file(file).unwrap(),
-        |file| {
-            fs::remove_file(file).unwrap();
-            fs::write(file, "").unwrap();
-        },
-        flip,
-    ];
-    // Its name is hidden. Of the files before the ledger, only its loss makes the disk count as not connected.
-    let marker = early
-        .iter()
-        .find(|file| {
-            let aside = home.folder("aside");
-            fs::rename(file, &aside).unwrap();
-            let is_marker = told(&node.client())["disks"][0]["here"] == false;
-            fs::rename(aside, file).unwrap();
-            is_marker
-        })
-        .unwrap();
-    let length = fs::metadata(marker).unwrap().len();
-    for damage in damages {
-        damage(marker);
-        all_is_there(&node.client());
-        assert_eq!(fs::metadata(marker).unwrap().len(), length);
-        assert_eq!(listed(&node.client()), [("first".to_owned(), 1)]);
-    }
-}
-
 /// A household whose backup the app has made on another disk than the library's.
 pub(crate) struct External {
     pub(crate) home: Household,
@@ -576,119 +455,6 @@ fn listed(client: &Client) -> Vec<(String, u64)> {
         (id, disk["originals"].as_u64().unwrap())
     };
     disks.iter().map(entry).collect()
-}
-
-#[test]
-fn a_blank_disk_replaces_the_old_one_whose_copies_stop_counting() {
-    let backup = External::of(Household::found());
-    let home = &backup.home;
-    let node = home.serve();
-    let client = node.client();
-    let originals = import(home, 3);
-    all_is_there(&client);
-    backup.swap_for_blank("dead");
-    let said = trouble_with(&client, "--replace-disk");
-    assert!(said.contains("--add-disk"), "{said}");
-    let status = told(&client);
-    assert_eq!(
-        [&status["refused"], &status["other_disk"]],
-        [&json!("empty"), &json!(true)]
-    );
-    assert!(!backup.folder().exists(), "nothing is written unasked");
-
-    node.hold("Storing");
-    home.json(["household", "--replace-disk"]);
-    home.finds("is:only-copy", 3);
-    node.release("Storing");
-    all_is_there(&client);
-    assert_eq!(told(&client)["trouble"], Value::Null);
-    assert_eq!(listed(&client), [("first".to_owned(), 3)]);
-    home.finds("is:safe", 3);
-    assert!(holds(&backup.folder(), &originals));
-
-    // The new disk does all that the old one did.
-    home.json(["household", "--placement", "Here=on-demand", "--yes"]);
-    house::advance(seconds(30));
-    assert_eq!(kept(home, &originals), 0);
-    backup.swap_for_blank("second");
-    house::advance(NOTICE);
-    assert_eq!(told(&client)["disks"][0]["sole_originals"], 3);
-    let warned = home.run(["household", "--replace-disk", "--yes"]);
-    let warning = warned.succeeded().stderr;
-    assert!(warning.contains("3 originals are only on the old disk"));
-    home.finds("is:lost", 3);
-    backup.unplug("third");
-    backup.plug_in("second");
-    all_is_there(&client);
-    home.finds("is:lost", 0);
-}
-
-#[test]
-fn a_blank_disk_takes_turns_and_a_lost_one_is_asked_for_until_it_is_replaced() {
-    let backup = External::of(Household::found());
-    let home = &backup.home;
-    let node = home.serve();
-    let client = node.client();
-    import(home, 2);
-    all_is_there(&client);
-    backup.swap_for_blank("first");
-    // The app prepares the place that is chosen again.
-    let place = json!({ "bucket": backup.folder() });
-    drop(
-        client
-            .send("POST", "/api/v1/backup/prepare", &place)
-            .is(200),
-    );
-    house::advance(NOTICE);
-    assert_eq!(told(&client)["other_disk"], true);
-    home.json(["household", "--add-disk"]);
-    all_is_there(&client);
-    let second = listed(&client)[1].0.clone();
-    assert_eq!(listed(&client)[0], ("first".to_owned(), 2));
-
-    backup.swap_for_blank("second");
-    let unclear = home.run(["household", "--replace-disk"]).stderr;
-    assert!(unclear.contains(&format!("first, {second}")), "{unclear}");
-    fs::remove_dir(backup.drive()).expect("nothing was written");
-    backup.plug_in("first");
-    all_is_there(&client);
-    house::advance(days(91));
-    let overdue = || client.get("/api/v1/ledger").json()["overdue"].clone();
-    let place = overdue()[0]["place"].clone();
-    assert_eq!([&place["kind"], &place["id"]], ["disk", &second]);
-    assert_eq!(overdue()[0]["unsafe_originals"], 0);
-    home.finds("is:safe", 2);
-
-    let connected = home.run(["household", "--replace-disk", "first"]).stderr;
-    assert!(connected.contains("cannot be the connected one"));
-    home.json(["household", "--replace-disk", &second]);
-    house::settle();
-    assert_eq!(listed(&client), [("first".to_owned(), 2)]);
-    assert_eq!(overdue(), json!([]));
-}
-
-#[test]
-fn an_empty_mount_point_is_no_new_disk() {
-    let home = Household::found();
-    let disk = other_disk();
-    let mount = home.folder("usb");
-    symlink(disk.path(), &mount).unwrap();
-    let folder = mount.join("Kinfolio Backup");
-    fs::create_dir(&folder).unwrap();
-    home.json(["household", "--bucket", folder.to_str().unwrap()]);
-    let node = home.serve();
-    import(&home, 1);
-    all_is_there(&node.client());
-    fs::remove_file(&mount).unwrap();
-    fs::create_dir(&mount).unwrap();
-    trouble_with(&node.client(), "is not mounted");
-    assert_eq!(told(&node.client())["other_disk"], false);
-    for answer in ["--replace-disk", "--add-disk"] {
-        let refused = home.run(["household", answer]).exited(1).stderr;
-        assert!(refused.contains("is not mounted"), "{refused}");
-    }
-    fs::remove_dir(&mount).expect("nothing was written below it");
-    home.finds("is:safe", 1);
 }
 
 #[test]
