@@ -575,7 +575,6 @@ fn has_only_system_tests(path: &Path) -> bool {
     let groups = [
         "tests/desktop",
         "tests/journeys",
-        "src-tauri/crates/ledger/node/tests",
         "src-tauri/crates/ledger/transport/src/tests",
         "src-tauri/crates/features/backup-store/tests/it/clouds",
         "src-tauri/crates/media/vision/tests",

@@ -8,7 +8,8 @@ use bytes::Bytes;
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{EditState, Node};
 
-use crate::household::{Household, commit, until, write};
+use crate::household::{Household, commit, write};
+use crate::simulation::{pass, simulate, until};
 
 fn copy(from: &Path, to: &Path) {
     let status = Command::new("cp")
@@ -50,39 +51,43 @@ async fn put_back(household: &mut Household) -> usize {
     written + 20
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn a_backup_copied_over_a_used_folder_is_detected() {
-    let mut household = Household::found_with_folder_marks(3);
-    let written = put_back(&mut household).await;
-    household.start(0);
-    assert_eq!(household.node(0).status().standing, VotingStatus::Healing);
-    // The device that was away does not know the lost blocks either, so nothing is decided.
-    household.start(2);
-    let said = say(&household.node(2), "of two".to_owned()).await;
-    assert_eq!(said, EditState::Pending);
-    household.start(1);
-    household.agree(written + 1).await;
+#[test]
+fn a_backup_copied_over_a_used_folder_is_detected() {
+    simulate(async {
+        let mut household = Household::found_with_folder_marks(3);
+        let written = put_back(&mut household).await;
+        household.start(0);
+        assert_eq!(household.node(0).status().standing, VotingStatus::Healing);
+        // The device that was away does not know the lost blocks either, so nothing is decided.
+        household.start(2);
+        let said = say(&household.node(2), "of two".to_owned()).await;
+        assert_eq!(said, EditState::Pending);
+        household.start(1);
+        household.agree(written + 1).await;
+    });
 }
 
 /// Without marks outside the library, other blocks are decided at the same heights. A device that
 /// has the lost blocks is outvoted. Their edits were acknowledged, and come back.
-#[tokio::test(flavor = "multi_thread")]
-async fn edits_of_superseded_blocks_are_committed_again() {
-    for more in [4, 60] {
-        let mut household = Household::found(3);
-        let written = put_back(&mut household).await;
-        household.start(0);
-        household.start(2);
-        has_quorum(&household.node(2)).await;
-        for n in 0..more {
-            commit(&household.node(2), &format!("instead {n}")).await;
+#[test]
+fn edits_of_superseded_blocks_are_committed_again() {
+    simulate(async {
+        for more in [4, 60] {
+            let mut household = Household::found(3);
+            let written = put_back(&mut household).await;
+            household.start(0);
+            household.start(2);
+            has_quorum(&household.node(2)).await;
+            for n in 0..more {
+                commit(&household.node(2), &format!("instead {n}")).await;
+            }
+            household.start(1);
+            tokio::select! {
+                _ = household.agree(written + more) => {}
+                () = recover_if_two_forgot(&household) => {}
+            }
         }
-        household.start(1);
-        tokio::select! {
-            _ = household.agree(written + more) => {}
-            () = recover_if_two_forgot(&household) => {}
-        }
-    }
+    });
 }
 
 /// The restored device may learn this before the other one is outvoted. Then two of three have lost
@@ -90,7 +95,7 @@ async fn edits_of_superseded_blocks_are_committed_again() {
 async fn recover_if_two_forgot(household: &Household) {
     let forgot = |n: usize| household.node(n).status().standing == VotingStatus::Healing;
     while !(forgot(0) && forgot(1) && household.node(2).recover().await.is_ok()) {
-        tokio::time::sleep(Duration::from_millis(100)).await;
+        pass(Duration::from_millis(100)).await;
     }
     std::future::pending::<()>().await;
 }

@@ -7,7 +7,7 @@ mod raw;
 
 use std::net::SocketAddr;
 use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use bytes::Bytes;
 use kinfolio_chain::block::Draft;
@@ -20,6 +20,7 @@ use kinfolio_transport::{
 use tokio::sync::mpsc;
 
 use crate::household::{Household, texts};
+use crate::simulation::{in_time, pass, simulate, until};
 
 /// A member's key in the hands of an attacker.
 struct Stranger {
@@ -78,8 +79,7 @@ impl Stranger {
                 }
             }
         };
-        let told = tokio::time::timeout(Duration::from_secs(60), told).await;
-        told.unwrap_or_else(|_| panic!("not {what}"))
+        in_time(what, told).await
     }
 }
 
@@ -179,107 +179,109 @@ fn accept(owner: Owner, block: &Arc<Block>) -> PeerMessage {
     })
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn false_messages_are_rejected_with_a_reason_and_other_peers_are_served() {
-    // The fourth voter never runs. The attacker has its key.
-    let (household, key) = Household::found_with_silent_member(3);
-    let node = household.node(0);
-    node.submit(vec![Bytes::from_static(b"before")])
-        .await
-        .expect("acknowledged");
-    let device = household.devices[0];
-    let mut hostile = Stranger::dial(&key, device, household.addresses[0]).await;
+#[test]
+fn false_messages_are_rejected_with_a_reason_and_other_peers_are_served() {
+    simulate(async {
+        // The fourth voter never runs. The attacker has its key.
+        let (household, key) = Household::found_with_silent_member(3);
+        let node = household.node(0);
+        node.submit(vec![Bytes::from_static(b"before")])
+            .await
+            .expect("acknowledged");
+        let device = household.devices[0];
+        let mut hostile = Stranger::dial(&key, device, household.addresses[0]).await;
 
-    hostile.say(&PeerMessage::Tip {
-        height: 0,
-        hash: node.tip().hash,
-    });
-    hostile.refused(RefusalCode::Ungreeted).await;
-    let other = Hello {
-        household: kinfolio_node::HouseholdId([7; 32]),
-        ..hello(&node)
-    };
-    hostile.say(&PeerMessage::Hello(other));
-    let told = hostile.refused(RefusalCode::Household).await;
-    assert!(told.contains("070707"), "{told}");
-    hostile.say(&PeerMessage::Hello(hello(&node)));
+        hostile.say(&PeerMessage::Tip {
+            height: 0,
+            hash: node.tip().hash,
+        });
+        hostile.refused(RefusalCode::Ungreeted).await;
+        let other = Hello {
+            household: kinfolio_node::HouseholdId([7; 32]),
+            ..hello(&node)
+        };
+        hostile.say(&PeerMessage::Hello(other));
+        let told = hostile.refused(RefusalCode::Household).await;
+        assert!(told.contains("070707"), "{told}");
+        hostile.say(&PeerMessage::Hello(hello(&node)));
 
-    for (what, spoil) in [
-        (
-            "parent",
-            (|draft, _| draft.prev.0[0] ^= 1) as fn(&mut Draft, &mut Vec<Batch>),
-        ),
-        ("root", |draft, _| draft.history_root.0[0] ^= 1),
-        ("state", |draft, _| {
-            draft.state_root = Some(kinfolio_chain::StateRoot([1; 32]));
-        }),
-        ("members", |draft, _| draft.config_hash.0[0] ^= 1),
-        ("signature", |_, batches| batches[0].base = 0),
-        ("no member", |_, batches| {
-            batches[0].author.device = DeviceId([1; 16]);
-        }),
-    ] {
-        let (owner, block) = block(&node, &key, spoil);
-        hostile.say(&accept(owner, &block));
-        let told = hostile.refused(RefusalCode::Block).await;
-        assert!(told.contains("block"), "{what}: {told}");
-    }
-    let (_, good) = block(&node, &key, |_, _| ());
-    let mut forged = good.batches()[0].clone();
-    forged.first_seq = 1;
-    hostile.say(&PeerMessage::Edits(vec![forged]));
-    hostile.refused(RefusalCode::Edits).await;
-    hostile.say(&PeerMessage::Tip {
-        height: 0,
-        hash: good.hash(),
+        for (what, spoil) in [
+            (
+                "parent",
+                (|draft, _| draft.prev.0[0] ^= 1) as fn(&mut Draft, &mut Vec<Batch>),
+            ),
+            ("root", |draft, _| draft.history_root.0[0] ^= 1),
+            ("state", |draft, _| {
+                draft.state_root = Some(kinfolio_chain::StateRoot([1; 32]));
+            }),
+            ("members", |draft, _| draft.config_hash.0[0] ^= 1),
+            ("signature", |_, batches| batches[0].base = 0),
+            ("no member", |_, batches| {
+                batches[0].author.device = DeviceId([1; 16]);
+            }),
+        ] {
+            let (owner, block) = block(&node, &key, spoil);
+            hostile.say(&accept(owner, &block));
+            let told = hostile.refused(RefusalCode::Block).await;
+            assert!(told.contains("block"), "{what}: {told}");
+        }
+        let (_, good) = block(&node, &key, |_, _| ());
+        let mut forged = good.batches()[0].clone();
+        forged.first_seq = 1;
+        hostile.say(&PeerMessage::Edits(vec![forged]));
+        hostile.refused(RefusalCode::Edits).await;
+        hostile.say(&PeerMessage::Tip {
+            height: 0,
+            hash: good.hash(),
+        });
+        hostile.refused(RefusalCode::Fork).await;
+        assert!(
+            node.status().counts.refused >= 9,
+            "{:?}",
+            node.status().counts
+        );
+        node.submit(vec![Bytes::from_static(b"after")])
+            .await
+            .expect("acknowledged");
+        household.agree(2).await;
+        assert_eq!(texts(&node), ["before", "after"]);
+        assert!(matches!(
+            node.status().standing,
+            kinfolio_node::engine::VotingStatus::Good
+        ));
     });
-    hostile.refused(RefusalCode::Fork).await;
-    assert!(
-        node.status().counts.refused >= 9,
-        "{:?}",
-        node.status().counts
-    );
-    node.submit(vec![Bytes::from_static(b"after")])
-        .await
-        .expect("acknowledged");
-    household.agree(2).await;
-    assert_eq!(texts(&node), ["before", "after"]);
-    assert!(matches!(
-        node.status().standing,
-        kinfolio_node::engine::VotingStatus::Good
-    ));
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn a_flood_of_valid_messages_is_dropped_and_other_peers_are_served() {
-    let (household, key) = Household::found_with_silent_member(3);
-    let node = household.node(0);
-    let device = household.devices[0];
-    let mut hostile = Stranger::dial(&key, device, household.addresses[0]).await;
-    hostile.say(&PeerMessage::Hello(hello(&node)));
-    // The cheapest message: even a slow machine must receive more than the limit per second.
-    let nothing_new = PeerMessage::Edits(Vec::new());
-    let shouted = nothing_new.encode().expect("encoded");
-    for said in 1..=1_000_000_u64 {
-        hostile.link.send_encoded(shouted.clone()).expect("queued");
-        if said % 10_000 == 0 {
-            let edit = Bytes::from(format!("while it shouts {said}"));
-            node.submit(vec![edit]).await.expect("acknowledged");
-            // A full outbox would end the link, so most of the messages must be received first.
-            for _ in 0..8 {
-                if said < node.status().counts.dropped + 200_000 {
-                    break;
+#[test]
+fn a_flood_of_valid_messages_is_dropped_and_other_peers_are_served() {
+    simulate(async {
+        let (household, key) = Household::found_with_silent_member(3);
+        let node = household.node(0);
+        let device = household.devices[0];
+        let mut hostile = Stranger::dial(&key, device, household.addresses[0]).await;
+        hostile.say(&PeerMessage::Hello(hello(&node)));
+        // This is the cheapest message, so that a million of them take little work.
+        let nothing_new = PeerMessage::Edits(Vec::new());
+        let shouted = nothing_new.encode().expect("encoded");
+        for said in 1..=1_000_000_u64 {
+            hostile.link.send_encoded(shouted.clone()).expect("queued");
+            if said % 10_000 == 0 {
+                let edit = Bytes::from(format!("while it shouts {said}"));
+                node.submit(vec![edit]).await.expect("acknowledged");
+                // A full outbox would end the link, so most of the messages must be received first.
+                for _ in 0..8 {
+                    if said < node.status().counts.dropped + 200_000 {
+                        break;
+                    }
+                    pass(Duration::from_millis(20)).await;
                 }
-                tokio::time::sleep(Duration::from_millis(20)).await;
             }
         }
-    }
-    hostile.refused(RefusalCode::Flood).await;
-    // A slow machine has not processed all messages yet.
-    let deadline = Instant::now() + Duration::from_secs(120);
-    while node.status().counts.dropped < 10_000 {
-        assert!(Instant::now() < deadline, "{:?}", node.status().counts);
-        tokio::time::sleep(Duration::from_millis(20)).await;
-    }
-    household.agree(100).await;
+        hostile.refused(RefusalCode::Flood).await;
+        until("the flood is dropped", || {
+            node.status().counts.dropped >= 10_000
+        })
+        .await;
+        household.agree(100).await;
+    });
 }

@@ -1,14 +1,18 @@
-//! Complete nodes of one household in this process, with real disks and real TLS links on loopback.
+//! Complete nodes of one household in this process, with real files and TLS. In a simulated test their connections stay
+//! in memory, and in a system test they use loopback.
 
 use std::collections::BTreeSet;
 use std::net::{SocketAddr, TcpListener};
 use std::path::PathBuf;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use bytes::Bytes;
 use ed25519_dalek::SigningKey;
 use harness::tools::free_address;
 use kinfolio_node::{DeviceId, Founder, NetworkOptions, Node, NodeError, Payload};
+use tokio::time::Instant;
+
+use crate::simulation::{TIMEOUT, pass, until, wait_for_release};
 
 pub(crate) struct Household {
     _folder: tempfile::TempDir,
@@ -104,6 +108,7 @@ impl Household {
     pub(crate) async fn close(&mut self, n: usize) {
         let node = self.nodes[n].take().expect("is running");
         node.close().await.expect("closed");
+        wait_for_release(self.addresses[n]).await;
     }
 
     /// Number of edits in a device's chain.
@@ -115,9 +120,11 @@ impl Household {
         self.nodes[n].clone().expect("is running")
     }
 
+    /// Waits until all running devices have the same tip, with this number of edits. Returns their texts.
     pub(crate) async fn agree(&self, edits: usize) -> Vec<String> {
-        let deadline = Instant::now() + Duration::from_secs(60);
+        let deadline = Instant::now() + TIMEOUT;
         loop {
+            pass(Duration::from_millis(20)).await;
             let running: Vec<_> = self.nodes.iter().flatten().collect();
             let tips: BTreeSet<_> = running
                 .iter()
@@ -135,7 +142,6 @@ impl Household {
                 texts.len(),
                 running.iter().map(|node| node.status()).collect::<Vec<_>>()
             );
-            tokio::time::sleep(Duration::from_millis(20)).await;
         }
     }
 }
@@ -192,15 +198,7 @@ pub(crate) async fn commit(node: &Node, text: &str) {
     wait_for_commits(node).await;
 }
 
-/// A receipt says "pending" if the votes took over a second, as they can on a busy machine.
+/// A receipt says "pending" if the votes took over a second.
 pub(crate) async fn wait_for_commits(node: &Node) {
     until("nothing is pending", || node.status().pending == 0).await;
-}
-
-pub(crate) async fn until(what: &str, mut holds: impl FnMut() -> bool) {
-    let deadline = Instant::now() + Duration::from_secs(60);
-    while !holds() {
-        assert!(Instant::now() < deadline, "never: {what}");
-        tokio::time::sleep(Duration::from_millis(20)).await;
-    }
 }

@@ -1,4 +1,5 @@
-//! Complete nodes, with each other and with a hostile member.
+//! Complete nodes, with each other and with a hostile member. They run on simulated time (`simulation.rs`), except in
+//! the tests whose names begin with `system_`.
 
 #![allow(
     clippy::disallowed_methods,
@@ -23,5 +24,6 @@ mod recovery;
 mod removal;
 mod restoring;
 mod silence;
+mod simulation;
 mod tasks;
 mod transcripts;

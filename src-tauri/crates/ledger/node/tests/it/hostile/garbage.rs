@@ -1,5 +1,8 @@
 //! Bytes that are not a valid message, frame, HTTP/2 or TLS. They are refused with a reason and
 //! counted, memory stays limited, and the others still get answers.
+//!
+//! These are system tests. They write raw bytes to real sockets, and check how the node hangs up and how much memory it
+//! uses on its real threads.
 
 use std::net::SocketAddr;
 
@@ -38,7 +41,7 @@ async fn counted(node: &Node, count: fn(Counts) -> u64, least: u64) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn unreadable_messages_are_refused_one_by_one_until_the_link_ends() {
+async fn system_unreadable_messages_are_refused_one_by_one_until_the_link_ends() {
     let (household, key) = Household::found_with_silent_member(3);
     let node = household.node(0);
     let mut edits = 0;
@@ -88,7 +91,7 @@ async fn unreadable_messages_are_refused_one_by_one_until_the_link_ends() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn invalid_or_oversized_frames_close_the_link_with_a_reason() {
+async fn system_invalid_or_oversized_frames_close_the_link_with_a_reason() {
     let (household, key) = Household::found_with_silent_member(3);
     let node = household.node(0);
     let mut edits = 0;
@@ -132,7 +135,7 @@ fn compressed() -> Bytes {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn non_members_and_non_tls_clients_are_rejected_and_counted() {
+async fn system_non_members_and_non_tls_clients_are_rejected_and_counted() {
     let household = Household::found(3);
     let node = household.node(0);
     let address = household.addresses[0];
@@ -177,7 +180,7 @@ async fn hangs_up(socket: &mut (impl tokio::io::AsyncRead + Unpin)) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn hundreds_of_megabytes_of_garbage_do_not_increase_memory_use() {
+async fn system_hundreds_of_megabytes_of_garbage_do_not_increase_memory_use() {
     let (household, key) = Household::found_with_silent_member(3);
     let node = household.node(0);
     let mut edits = 0;
