@@ -5,8 +5,9 @@
 //! copy, another disk or another provider by now. For example, somebody puts last year's clone of the disk in its
 //! place: without the check, this year's photos would still be called safe.
 //!
-//! A scrub, or a reason for doubt such as a missing marker, also hashes a random sample. The progress of that is saved
-//! for each backup (`check_request`), so it continues after a restart or a swap of disks.
+//! A scrub, or a reason for doubt such as a folder without the marker file that identifies it as the backup, also
+//! hashes a random sample. The progress of the hashing is saved for each backup (`check_request`), so it continues
+//! after a restart or a swap of disks.
 //!
 //! Each check also finds out what a cloud does: which originals it has archived, and what becomes of deleted files.
 
@@ -115,7 +116,8 @@ impl Worker<Backup> for Checking {
 }
 
 /// Checks the originals with a sample, and finds out what the store does. Returns the number of originals that were
-/// missing or damaged. A device that may not record changes only reads.
+/// missing or damaged. A device that must not write to the ledger, for example because it is no longer a member, only
+/// reads.
 ///
 /// # Errors
 /// [`BackupError::Archived`], or the backup fails.
@@ -268,7 +270,8 @@ async fn record_disk(backup: &Backup, name: &str) -> Result<()> {
     record_folder(backup, found).await
 }
 
-/// Records this device's backup folder, unless the ledger has it already or the feature level is too low.
+/// Records this device's backup folder, unless the ledger has it already or the household's feature level does not
+/// allow this kind of edit yet.
 pub(crate) async fn record_folder(backup: &Backup, found: BackupFolder) -> Result<()> {
     let view = backup.projection().view();
     let is_new = view.levels()?.level() >= FeatureLevel::BACKUP_FOLDERS

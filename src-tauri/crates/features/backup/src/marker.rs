@@ -50,7 +50,7 @@ const SYSTEM_ENTRIES: [&str; 8] = [
     ".Trashes",
 ];
 
-/// Length of a disk's id in bytes.
+/// Length in bytes of the random id in a marker, which tells backup disks apart.
 const ID_BYTES: usize = 4;
 
 /// Why nothing is stored in the folder at the backup's address.

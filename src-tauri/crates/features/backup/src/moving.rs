@@ -225,8 +225,8 @@ async fn find_absent(
         let mut found = Vec::new();
         let mut awaited = Awaited::new();
         for (id, generation) in view.not_stored_with_needless(&name, &ids)? {
-            // The upload queue leaves out a needless version, even if it was just downloaded on demand, so it is
-            // handled here.
+            // The upload queue leaves out a needless version (a replaced file that no device has to keep), even if it
+            // was just downloaded on demand, so it is handled here.
             let is_needless = view.is_needless(&id)?;
             if here.stores().originals.can_read(&id) && !is_needless {
                 continue;

@@ -2,6 +2,10 @@
 //!
 //! The ledger's record says only that the original was stored once. Before a device drops its own copy, or gives up a
 //! suspect copy in the backup, it asks here what the backup has right now.
+//!
+//! A backup folder's *marker* is the file that shows the folder to be the backup, and not the empty mount point of an
+//! unplugged disk. An original's *generation* is part of its name in the backup, and changes when the photo is purged
+//! and added again.
 
 use std::time::Duration;
 

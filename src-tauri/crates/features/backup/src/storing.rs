@@ -1,5 +1,6 @@
 //! The worker that uploads originals to the backup. In each round it takes some originals from the [`UploadQueue`],
-//! claims them through the ledger, uploads them, reads them back, and records them as stored.
+//! claims their uploads in the ledger so that other devices leave them alone, uploads them, reads them back to check
+//! their hashes, and records them as stored.
 //!
 //! **An original is recorded as stored only after the backup also has the photo's record.** A restore needs both.
 //! Otherwise a photo could be called safe, its card be erased and the PC be lost, and the backup would have only a file

@@ -3,6 +3,9 @@
 //! The queue follows the catalogue's changes with a cursor, so a large library is not searched again for each new
 //! photo. An original that is not on this device is skipped. Its later download is no change in the catalogue, so the
 //! queue remembers from where to scan again.
+//!
+//! Each entry has the original's *generation*, which changes when the photo is purged and added again. An upload of an
+//! earlier generation does not count for the entry.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -44,7 +47,7 @@ struct Original {
     size: u64,
     /// The original's generation, see `Snapshot::generation`.
     generation: Height,
-    /// The original is postponed until this time, because another device has its task.
+    /// The original is postponed until this time, because another device has claimed its upload in the ledger.
     not_before: Option<Instant>,
 }
 

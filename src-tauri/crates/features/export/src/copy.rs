@@ -8,6 +8,9 @@
 //! A rewritten video loses its GPS tracks, subtitles, chapters and XMP. Without `clean_videos`, a video that is sent
 //! with its place leaves as its original, unless it names people who are to be left out, or somebody has changed its
 //! position.
+//!
+//! Details are embedded in files of up to 256 MB, whose pixels stay the same. When EXIF and IPTC are corrected, a
+//! changed position removes the names of places. If a file cannot be corrected, the export warns about it.
 
 use std::fs;
 use std::path::Path;

@@ -2,15 +2,15 @@
 //! sidecar or from inside the file. Exports, updated folders and the API's route for a sidecar use it.
 //!
 //! The new XMP starts from the sidecar that was imported with the photo, and only what has changed since is replaced.
-//! So titles, colour labels, develop settings, face regions and everything that Kinfolio does not know stay. A damaged
-//! sidecar is exported as it came, with the ending `.damaged`. Each face that somebody has named gets a region, and
-//! people are also tags below `People`, where digiKam reads them.
+//! So titles, colour labels, develop settings, face regions and everything that Kinfolio does not know stay. If the
+//! imported sidecar is damaged, the new XMP starts empty. Each face that somebody has named gets a region, and people
+//! are also tags below `People`, where digiKam reads them.
 //!
 //! The XMP also lists the tags, people, ratings and places that people have removed. The original still contains them,
 //! so a removed tag would otherwise return when the export is imported into another library.
 //!
-//! Details are embedded in files of up to 256 MB, whose pixels stay the same. When EXIF and IPTC are corrected, a
-//! changed position removes the names of places. If a file cannot be corrected, the export warns about it.
+//! This module writes no files. `copy.rs` embeds the details in a copy, and `run/writing.rs` writes the sidecars of an
+//! export.
 
 use std::collections::BTreeMap;
 use std::fs::File;

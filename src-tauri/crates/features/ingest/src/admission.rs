@@ -54,7 +54,8 @@ use writing::UnwrittenDetails;
 pub(crate) struct Admission {
     ingest: Ingest,
     pub(crate) policy: Policy,
-    /// The records of new files and the edits that go with them. The admission holds the claim of each id in the batch.
+    /// The records of new files and the edits that go with them. The admission holds the claim of each id in the batch,
+    /// which is the sole right on this device to add that file.
     batch: Batch,
     paths: UnsavedPaths,
     details: UnwrittenDetails,

@@ -1,4 +1,4 @@
-//! Records that a second source has delivered a photo that the library already had.
+//! Records that a second source, such as another import or a phone, has brought a photo that the library already had.
 //!
 //! For example, a parent imports a card, and a phone then offers one of the same photos. The phone is told that the
 //! photo is there, and may delete its own file. If the parent undoes the import, that photo must not go to the trash

@@ -148,7 +148,8 @@ impl KeptOriginals {
                 self.confirmations.forget(&id);
                 let is_stored = is_here(replication.stores(), &id);
                 let is_elsewhere = copy_locations.in_place || copy_locations.is_needless;
-                // `purging.rs` deletes purged originals. Files in place and needless versions are not downloaded.
+                // `purging.rs` deletes purged originals. Files in place are not downloaded, and neither are needless
+                // versions, which are replaced files that no device has any more.
                 if copy_locations.purged || is_elsewhere && !is_stored {
                     continue;
                 }

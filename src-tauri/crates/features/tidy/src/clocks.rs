@@ -1,10 +1,12 @@
-//! The card *clocks*: the right times for photos whose dates are [doubted](crate::doubts), and for photos whose camera
+//! Makes the proposals of the card *clocks*, which is one step of the page *Tidy up*. They give the right times for
+//! photos whose dates are [doubted](crate::doubts) because other evidence contradicts them, and for photos whose camera
 //! was set to another time zone.
 //!
-//! For a doubted run, the best outcome is one shift that corrects all its photos. For example, a reset camera dated the
-//! holiday from 1 January 2008 on, and one shift makes its moments match the phone's in July 2023. Without a shift,
-//! each photo gets the day, month or year that its folder or its neighbouring files suggest. Without any evidence, the
-//! proposal asks a person.
+//! A *run* is a group of consecutive photos from one camera. A *moment* is a group of photos that were taken in quick
+//! succession. For a run with doubted dates, the best outcome is one shift that corrects all its photos. For example, a
+//! reset camera dated the holiday from 1 January 2008 on, and one shift makes its moments match the phone's in July
+//! 2023. Without a shift, each photo gets the day, month or year that its folder or its neighbouring files suggest.
+//! Without any evidence, the proposal asks a person.
 
 use jiff::ToSpan;
 use kinfolio_catalog::{FileHash, Guess, GuessSource, Precision, TakenSource, WallTime};

@@ -77,8 +77,8 @@ struct Occasion<'s> {
     days: Option<RangeInclusive<i64>>,
 }
 
-/// Makes one proposal for each album that the folders suggest. The photos in `doubted` join their albums too, but their
-/// dates are ignored.
+/// Makes one proposal for each album that the folders suggest. The photos in `doubted`, whose dates are probably wrong,
+/// join their albums too, but their dates are ignored.
 pub(crate) fn propose(
     shots: &[&Shot],
     doubted: &HashSet<FileHash>,

@@ -3,6 +3,8 @@
 //!
 //! A drone's photo of Sydney at 33.9° S then appears at 33.9° N, in the Pacific off Japan. If a phone took a photo in
 //! Sydney within the same hour, the mirrored position is proposed on the card *places*.
+//!
+//! A *fix* is a photo with a position and a date, as in "GPS fix".
 
 use kinfolio_catalog::Position;
 use kinfolio_search::homes::km;

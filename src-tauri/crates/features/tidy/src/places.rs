@@ -4,6 +4,8 @@
 //! taken at about the same time. For example, the Canon's photo from 12:00 gets the position of the phone's photo from
 //! 11:59 in Chania. If a second phone was in Berlin at 12:01, nothing is proposed, unless [`Whereabouts`] has evidence
 //! that the Canon was on the trip.
+//!
+//! A *fix* is a photo with a position and a date, as in "GPS fix".
 
 use kinfolio_catalog::{FileHash, Guess, GuessSource, Position, Precision, WallTime};
 use kinfolio_search::homes::km;

@@ -3,6 +3,8 @@
 //! For example, a watch records a hike, and the camera has no GPS. A photo from 12:30 gets the position between the
 //! track's points from 12:29 and 12:31. If the watch was off for two hours and moved 30 km meanwhile, the photos from
 //! that gap get no position.
+//!
+//! A *fix* is a photo with a position and a date, as in "GPS fix".
 
 use kinfolio_catalog::{Kind, PhotoFile, Position};
 use kinfolio_common::limits::TRACK_BYTES_MAX;

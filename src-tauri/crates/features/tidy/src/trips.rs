@@ -3,6 +3,8 @@
 //!
 //! A trip also gives an *area*, which is a region or a country, to its photos without a position. A camera's photo
 //! between two phone photos from Florence gets Tuscany. Between Florence and Rome it gets only Italy.
+//!
+//! A *fix* is a photo with a position and a date, as in "GPS fix".
 
 use kinfolio_catalog::{Guess, GuessSource, Position};
 use kinfolio_search::calendar::date_of;

@@ -179,8 +179,8 @@ impl Core {
         members.any(|member| member.id == status.device.id)
     }
 
-    /// Whether background work may write to the ledger: this device is a member, and is in good standing or repairing
-    /// its ledger. No majority is needed, because edits can stay pending.
+    /// Whether background work may write to the ledger: this device is a member, and its voting status is `Good` or
+    /// `Healing` (it is repairing its ledger). No majority is needed, because edits can stay pending.
     pub fn may_record(&self) -> bool {
         self.belongs()
             && matches!(

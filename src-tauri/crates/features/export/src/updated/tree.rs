@@ -4,6 +4,10 @@
 //! Two rules keep it from losing a photo. When a photo moves to another path, for example after its date was corrected,
 //! the original is written there before the old file is deleted. And the file of a hidden or trashed photo is deleted
 //! only if the library still has a good copy, because the folder may hold the last one.
+//!
+//! The *list* ([`OwnFiles`]) records which files in the folder this device has written, and only those are ever
+//! deleted. A listed file of a purged photo is deleted, because people have deleted that photo for good. But when a
+//! damaged list is rebuilt, the files of purged photos are not listed again, and so they stay.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
@@ -89,7 +93,7 @@ impl Tree {
             }
             let changed = tree.position.changes(&owned_exporter, view)?;
             tree.waiting.extend(changed.files);
-            // The list may have photos that the catalogue no longer shows.
+            // The list of written files may have photos that the catalogue no longer shows.
             if changed.is_all {
                 tree.waiting.extend(tree.own.lock().photos());
             }
@@ -135,7 +139,8 @@ impl Tree {
         }
     }
 
-    /// Updates all files of a photo together, so that they get the same number.
+    /// Updates all files of a photo together, so that a name that is taken gives them all the same suffix, such as `
+    /// (2)`.
     async fn update(&mut self, exporter: &Exporter, id: FileHash) -> Result<()> {
         self.outdated_sidecars.remove(&id);
         let own = self.own.clone();
@@ -267,8 +272,8 @@ impl Tree {
         exporter.tasks().blocking(follow).await
     }
 
-    /// Claims `path`, and returns a temporary file to write to, with the full path to move it to. Returns `None` if
-    /// something exists at the path already.
+    /// Enters `path` in the list of written files, and returns a temporary file to write to, with the full path to move
+    /// it to. Returns `None` if something exists at the path already.
     async fn start_file(
         &self,
         exporter: &Exporter,
@@ -368,13 +373,16 @@ fn may_delete_original(
         exporter.copies().suspects.here(id);
         return Err(ExportError::LeftAlone(copy.to_owned(), messages::LAST_GOOD_COPY).into());
     }
-    // A file in place was hashed above.
+    // If this device can read the original, even as a file in place, `inspect` has just hashed it, unless the photo is
+    // purged.
     Ok(exporter.stores().originals.can_read(&id)
         || !CopyHolders::of(exporter).lacks_copy(view, &id)?)
 }
 
-/// Whether the template gives a file this path, with any number and any of its albums. A purged photo has no path,
-/// because its file in the folder may be the last one, and must not be listed for deletion.
+/// Whether the template gives a file this path, with any suffix such as ` (2)` and any of its albums. This decides
+/// which files enter the list of written files when that list is rebuilt. The answer is no for a purged photo: nothing
+/// proves any more that this device has written the file, which may be the last copy and would be deleted once it is
+/// listed.
 fn belongs_at(view: &View, template: &Template, id: FileHash, path: &Path) -> Result<bool> {
     let files = view.photos(&view.files_of_photo(&id)?)?;
     let Some(file) = files.iter().find(|file| file.id == id && !file.purged) else {

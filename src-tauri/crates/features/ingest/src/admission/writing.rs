@@ -7,6 +7,11 @@
 //! 3. The list of imported paths is saved. If it came before the records, a changed file would count as handled after a
 //!    crash, and its change would never be recorded.
 //! 4. Details, folders and album settings are sent. They apply only to photos that have a record.
+//!
+//! The *batch* holds the records of new files that are not sent yet. The admission has a *claim* on each of these
+//! files, which is the sole right on this device to add it, so that two imports do not add the same photo. A *delivery*
+//! records that this import or upload has brought a photo that the library had already, so that undoing the first
+//! import spares the photo.
 
 use std::collections::BTreeMap;
 
@@ -41,7 +46,7 @@ pub(super) struct UnwrittenDetails {
     pub(super) followed: MetadataMerger,
     pub(super) arrangements: Arrangements,
     pub(super) folders: Folders,
-    /// The existing photos that this source has delivered too. See [`crate::delivered`].
+    /// The existing photos that this import or upload has brought too. See [`crate::delivered`].
     pub(super) delivered: Vec<FileHash>,
 }
 
@@ -128,7 +133,7 @@ impl Admission {
         sent.map(|()| self.written.added.extend(ids))
     }
 
-    /// Sends the batch, and then saves what is at the imported paths.
+    /// Sends the batch, and then saves which original is at each imported path (`sources.rs`).
     async fn write_sources(&mut self) -> Result<()> {
         if !self.paths.has_sources() {
             return Ok(());
@@ -183,7 +188,8 @@ impl Admission {
         self.send_for(&self.policy.gate_cause(), edits).await
     }
 
-    /// Sends edits through the gate. Each photo of which the gate has held a change is added to the receipt.
+    /// Sends edits through the gate. Each photo of which the gate has held a change is added to the receipt, which is
+    /// the report of the import.
     async fn send_for(&mut self, cause: &Cause, edits: Vec<Bytes>) -> Result<()> {
         let (sent, held) = send_for(&self.ingest, cause, edits).await?;
         self.written.last = Some(sent);

@@ -4,6 +4,8 @@
 //! [`doubts`](crate::doubts) asks before it doubts a date. For example, a camera's photos from just after midnight on 1
 //! January look like a reset clock, but are right if a phone took photos at the same moments. [`clocks`](crate::clocks)
 //! asks for the shift that corrects a doubted run.
+//!
+//! A *run* is a group of consecutive photos from one camera.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;

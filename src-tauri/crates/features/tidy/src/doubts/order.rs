@@ -6,6 +6,8 @@
 //!
 //! Numbers are weak evidence where they repeat: some cameras start at 1 on each memory card, and two cameras of one
 //! model look like one camera.
+//!
+//! A *run* is a group of consecutive photos from one camera.
 
 use super::Evidence;
 use crate::shot::{DAY_MS, Shot, grouped};

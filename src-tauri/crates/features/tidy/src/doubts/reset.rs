@@ -7,6 +7,8 @@
 //! The difficulty is that real photos of a New Year's party look the same. A run is therefore believed if, for example,
 //! the previous file is from shortly before, another camera took photos that night, the first photo has a position or a
 //! phone's UTC offset, or the folder's name agrees. [`is_reset`] has the exact rules.
+//!
+//! A *run* is a group of consecutive photos from one camera.
 
 use kinfolio_catalog::{Precision, WallTime};
 use kinfolio_formats::taken::is_near_factory_date;

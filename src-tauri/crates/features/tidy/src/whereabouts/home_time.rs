@@ -13,6 +13,8 @@
 //!
 //! One photo proves nothing: its GPS time may be stale, and a phone that has just landed has not found a network yet.
 //! So at least three photos that span more than an hour have to agree.
+//!
+//! A *fix* is a photo with a position and a date, as in "GPS fix".
 
 use std::collections::BTreeSet;
 

@@ -7,6 +7,8 @@
 //! from strong to weak: the folder of its photos, its UTC offset, the moments that it shares with the travellers or
 //! with those at home, the hours of its photos, and the phone with which it is usually used. [`trip_context`] weighs
 //! this evidence for one trip. This module tries all trips, and keeps the best trip for each photo.
+//!
+//! A *fix* is a photo with a position and a date, as in "GPS fix".
 
 mod clock;
 mod habits;

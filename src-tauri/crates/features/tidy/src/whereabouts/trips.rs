@@ -5,6 +5,8 @@
 //! Rome while the other is in New York, nobody can have been in both places, so each parent gets a trip.
 //!
 //! A stay has the type [`Trip`] too.
+//!
+//! A *fix* is a photo with a position and a date, as in "GPS fix".
 
 use std::ops::Range;
 

@@ -40,7 +40,7 @@ pub(super) struct Broadcast {
 }
 
 impl Broadcast {
-    /// Listens at `at`, which other libraries on this machine may share.
+    /// Listens at `address`, which other libraries on this machine may share.
     pub(super) fn bind(address: SocketAddr, device: DeviceId, port: u16) -> io::Result<Self> {
         let socket = Socket::new(Domain::IPV4, Type::DGRAM, None)?;
         socket.set_reuse_address(true)?;

@@ -102,7 +102,8 @@ impl<S: Store> Engine<S> {
         message: Message<Ledger>,
     ) -> Result<(), NodeError> {
         if let Message::Seen { height, .. } = message {
-            // The backup never loses its votes, so it is always a witness for a device that has lost some.
+            // The backup never loses its votes, so a device that has lost some can always rely on it as a witness of
+            // how far the voting has got.
             self.witnesses.insert(from, height);
             self.consider_voting()?;
         }

@@ -39,7 +39,7 @@ const IN_FLIGHT_MIN: u64 = 16;
 /// The edits of this device on their way into a block.
 #[derive(Debug, Default)]
 pub(super) struct OwnEdits {
-    /// Edits that are not signed yet, with their tickets.
+    /// Edits that are not signed yet, with their tickets, which identify the callers that wait for them.
     pub(super) unsigned: Vec<(Ticket, Vec<Payload>)>,
     pub(super) unsigned_bytes: usize,
     /// Since when the oldest edit in `unsigned` has waited.

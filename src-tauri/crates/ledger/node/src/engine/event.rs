@@ -30,7 +30,7 @@ pub struct Clock {
 pub enum Event {
     /// Append these edits, all in one block.
     Submit {
-        /// The ticket to answer.
+        /// The ticket to answer, which identifies the waiting caller.
         ticket: Ticket,
         /// The payloads of the edits.
         payloads: Vec<Bytes>,

@@ -190,7 +190,8 @@ impl<S: Store> Engine<S> {
             .extend(writers.map(|device| (device, block_ms)));
     }
 
-    /// Whether this device may count the silence of others: it is a voter in good standing and part of a quorum.
+    /// Whether this device may count the silence of others: it is a voter whose status is `VotingStatus::Good`, and
+    /// part of a quorum.
     fn may_judge_silence(&self) -> bool {
         let mut voters = self.voting_devices();
         self.voting_status == VotingStatus::Good

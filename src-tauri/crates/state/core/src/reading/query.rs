@@ -482,8 +482,8 @@ pub async fn count(searcher: &Searcher, query: &str) -> Result<u64> {
     Ok(search(searcher, wanted).await?.total)
 }
 
-/// All photos that match `query`, newest first, based on everything that is shown now. With `of_whole_photos`, files
-/// that belong together count as one.
+/// All photos that match the query `text`, newest first, based on everything that is shown now. With `of_whole_photos`,
+/// files that belong together count as one.
 pub async fn all(searcher: &Searcher, text: &str, of_whole_photos: bool) -> Result<Vec<FileHash>> {
     // The places in the index decide what a sentence means.
     searcher.projection().wait_until_indexed().await?;

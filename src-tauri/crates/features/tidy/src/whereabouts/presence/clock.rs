@@ -4,6 +4,8 @@
 //! camera's moments match none of the phone's. Read as the time of Berlin, they all match. [`best_fit`] tries such
 //! explanations. It keeps the local time unless a recorded offset or good evidence says otherwise, because a wrong
 //! answer would propose to change right times.
+//!
+//! A *moment* is a group of photos that were taken in quick succession.
 
 use kinfolio_catalog::{Precision, WallTime};
 

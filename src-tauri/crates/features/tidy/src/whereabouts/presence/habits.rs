@@ -3,6 +3,8 @@
 //! [`trip_context`](super::trip_context) uses them as evidence for who was on a trip. For example, if the Canon is
 //! usually used at the same moments as the mother's phone, it probably travelled with her. And the photos in a folder
 //! `Crete` that spans two weeks are probably all from one trip.
+//!
+//! A *moment* is a group of photos that were taken in quick succession.
 
 use std::collections::BTreeMap;
 

@@ -10,6 +10,8 @@
 //! | the UTC offset | The camera records the offset of New York, and home has another | `BY_OFFSET` |
 //! | shared moments | The camera was used when the travellers took photos | 1 for each |
 //! | nothing against it | Nobody is known to have stayed at home | 0 |
+//!
+//! A *fix* is a photo with a position and a date, as in "GPS fix".
 
 use std::collections::BTreeSet;
 use std::ops::Range;

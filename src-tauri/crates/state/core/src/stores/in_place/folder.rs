@@ -116,7 +116,7 @@ pub enum Question {
     FilesMoved,
     /// The system refuses to list it.
     Unreadable,
-    /// Two connected disks have its disk's id, and both have or had the folder.
+    /// Two connected disks have the id that the system reported for the folder's disk, and both have or had the folder.
     TwoDisks,
     /// It is away, and another disk has a copy that lacks some of its files or has other photos too.
     CopyFound,

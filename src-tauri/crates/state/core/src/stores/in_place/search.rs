@@ -66,8 +66,8 @@ struct Wanted {
 }
 
 impl InPlace {
-    /// Looks for the files of a survey that are gone or overwritten. Returns false if another search is in the way, or
-    /// the library closes.
+    /// Looks for the files that `InPlace::survey` has found to be gone or overwritten. Returns false if another search
+    /// is in the way, or the library closes.
     pub fn search(&self, survey: &Survey) -> Result<bool> {
         let Some(_alone) = self.searching.try_lock_for(WAIT_MAX) else {
             return Ok(false);
