@@ -104,6 +104,7 @@ fn system_a_device_of_another_version_is_reported_and_the_others_continue() {
     let trouble = nas["trouble"].as_str().unwrap_or_default();
     assert!(trouble.ends_with("update Kinfolio on this device"), "{nas}");
     assert!(nas["trouble_said"]["sentence"].is_string(), "{nas}");
+    assert!(nas["trouble_said"]["id"].is_string(), "{nas}");
     let shown = three.homes[0].run(["devices"]).succeeded().stdout;
     let version = format!("(protocol {later} there, {} here)", Protocol::OWN);
     assert!(shown.contains(&version), "{shown}");

@@ -1,10 +1,12 @@
-//! Localisable messages for users: an English text, with its values kept separately so that the UI
-//! can translate it.
+//! Messages for people: a text with a stable id, and its values kept apart so that the UI can translate it.
 //!
-//! Each crate lists its messages in one place ([`messages!`]), so that a test can check that the
-//! UI's translations are complete. This crate knows only English, and not what the messages are
-//! about.
+//! Each crate lists its texts with [`messages!`]. The API sends the id, and the UI shows the text `message.ID` of the
+//! user's language from `ui/src/i18n/library`. This crate knows only the English that commands print.
+//!
+//! A released id or sentence never changes. Ledgers store a message as its sentence and values, so a photo's warning
+//! from last year would lose its id, and with it its translation, if the sentence were reworded here.
 
+pub mod plain_english;
 mod trouble;
 
 use std::borrow::Cow;
@@ -12,9 +14,14 @@ use std::fmt;
 
 pub use trouble::Trouble;
 
-/// An English text with `{names}` as placeholders for values.
+/// The text of a message, without values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct MessageText(pub &'static str);
+pub struct MessageText {
+    /// The name by which translations know the text, such as `file.empty`.
+    pub id: &'static str,
+    /// The English text, with `{names}` as placeholders for values.
+    pub sentence: &'static str,
+}
 
 /// A text with its values.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,13 +32,13 @@ pub struct Message {
     parts: Vec<(&'static str, Message)>,
 }
 
-/// Defines message texts, and the list `ALL` of them.
+/// Defines texts as `NAME = "id", "English sentence";`, and the list `ALL` of them.
 #[macro_export]
 macro_rules! messages {
-    ($($name:ident = $text:literal;)+) => {
+    ($($name:ident = $id:literal, $text:literal;)+) => {
         $(
             #[doc = concat!("`` ", $text, " ``")]
-            pub const $name: $crate::MessageText = $crate::MessageText($text);
+            pub const $name: $crate::MessageText = $crate::MessageText::new($id, $text);
         )+
 
         /// All messages of this list.
@@ -40,6 +47,11 @@ macro_rules! messages {
 }
 
 impl MessageText {
+    /// Use [`messages!`] instead, which also lists the text. Only a listed text is translated.
+    pub const fn new(id: &'static str, sentence: &'static str) -> Self {
+        Self { id, sentence }
+    }
+
     /// A message with `value` for the placeholder `{name}`.
     #[must_use]
     pub fn with(self, name: &'static str, value: impl fmt::Display) -> Message {
@@ -50,26 +62,6 @@ impl MessageText {
     #[must_use]
     pub fn with_part(self, name: &'static str, part: impl Into<Message>) -> Message {
         Message::from(self).with_part(name, part)
-    }
-
-    /// The message with this text that reads `english`, if there is one. A value that has one of the texts in `parts`
-    /// becomes a part.
-    ///
-    /// This is only for sentences that a file or another device has as plain text.
-    pub fn parse(self, english: &str, parts: &[Self]) -> Option<Message> {
-        let mut pieces = self.0.split('{').peekable();
-        let mut rest = english.strip_prefix(pieces.next()?)?;
-        let mut message = Message::from(self);
-        while let Some(piece) = pieces.next() {
-            let (name, after) = piece.split_once('}')?;
-            let value;
-            (value, rest) = match pieces.peek() {
-                Some(_) => rest.split_once(after)?,
-                None => (rest.strip_suffix(after)?, ""),
-            };
-            message = message.with_text(name, value, parts);
-        }
-        rest.is_empty().then_some(message)
     }
 }
 
@@ -100,13 +92,9 @@ impl Message {
         whole
     }
 
-    /// Adds `text` as a part if it is one of `ours`. Any other, such as a name or the system's error, stays a value.
-    #[must_use]
-    pub fn with_text(self, name: &'static str, text: &str, ours: &[MessageText]) -> Self {
-        match ours.iter().find_map(|one| one.parse(text, &[])) {
-            Some(part) => self.with_part(name, part),
-            None => self.with(name, text),
-        }
+    /// Whether this message has that text, whatever its values are.
+    pub fn is(&self, text: MessageText) -> bool {
+        self.sentence() == text.sentence
     }
 
     /// The values that are messages themselves, with the names of their placeholders.
@@ -114,7 +102,7 @@ impl Message {
         self.parts.iter().map(|(name, part)| (*name, part))
     }
 
-    /// The English text without its values. Translations use it as their key.
+    /// The English text without its values. Ledgers and files store it in place of the id.
     pub fn sentence(&self) -> &str {
         &self.sentence
     }
@@ -127,9 +115,9 @@ impl Message {
 }
 
 impl From<MessageText> for Message {
-    fn from(sentence: MessageText) -> Self {
+    fn from(text: MessageText) -> Self {
         Self {
-            sentence: sentence.0.into(),
+            sentence: text.sentence.into(),
             values: Vec::new(),
             parts: Vec::new(),
         }
@@ -165,47 +153,22 @@ impl fmt::Display for Message {
 mod tests {
     use super::*;
 
-    const REFUSES: MessageText = MessageText("{name} refuses: {why}");
-    const FULL: MessageText = MessageText("the disk {path} is full");
-
-    #[test]
-    fn a_message_is_parsed_from_its_english_text_with_its_parts() {
-        let english = "NAS refuses: the disk /{ä} is full is full";
-        let why = FULL.with("path", "/{ä} is full");
-        let message = REFUSES.with("name", "NAS").with_part("why", why);
-        assert_eq!(message.to_string(), english);
-        assert_eq!(REFUSES.parse(english, &[FULL]), Some(message));
-    }
-
-    #[test]
-    fn another_text_is_not_parsed() {
-        for other in [
-            "",
-            "the disk ",
-            "the disk /a is full again",
-            "so the disk /a is full",
-        ] {
-            assert_eq!(FULL.parse(other, &[]), None, "{other}");
-        }
-        assert_eq!(MessageText("it is").parse("it is not", &[]), None);
-    }
+    const NO_SUCH: MessageText = MessageText::new("no_such", "`{given}` is no {what}");
+    const FIXED: MessageText = MessageText::new("fixed", "as it is");
 
     #[test]
     fn placeholders_are_filled_by_name_and_values_are_not_expanded_again() {
-        let said = MessageText("`{given}` is no {what}").with("given", "{what}");
+        let said = NO_SUCH.with("given", "{what}");
         assert_eq!(
             said.clone().with("what", "date").to_string(),
             "`{what}` is no date"
         );
         assert_eq!(said.to_string(), "`{what}` is no {what}");
-        assert_eq!(
-            Message::from(MessageText("as it is")).to_string(),
-            "as it is"
-        );
+        assert_eq!(Message::from(FIXED).to_string(), "as it is");
         let values = [("given".to_owned(), "7".to_owned())];
         let quoted = Message::quoted("{given} and {more}".to_owned(), values);
         assert_eq!(quoted.to_string(), "7 and {more}");
-        let both = [quoted, MessageText("as it is").into()];
+        let both = [quoted, FIXED.into()];
         assert_eq!(united(&both).as_deref(), Some("7 and {more}; as it is"));
         assert_eq!(united(&[]), None);
     }

@@ -4,7 +4,7 @@ use std::fmt;
 
 use crate::{Message, MessageText};
 
-/// What is wrong and what to do. As with an error, the UI translates its message, or else its code.
+/// What is wrong and what to do. As with an error, the UI shows the text `message.ID`, or else `error.CODE`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Trouble {
     /// In English.

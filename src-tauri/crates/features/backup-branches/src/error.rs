@@ -45,15 +45,14 @@ impl FeatureError for Failed {
             BackupStoreError::Failed { backup, detail } => (messages::FAILED, backup, detail),
             _ => return None,
         };
-        let translated = [
-            messages::SYSTEM_DENIES,
-            messages::NO_CODE,
-            messages::NO_REASON,
-        ];
-        Some(
-            text.with("bucket", backup)
-                .with_text("detail", detail, &translated),
-        )
+        let message = text.with("bucket", backup);
+        Some(match detail.as_str() {
+            BackupStoreError::SYSTEM_DENIES => message.with_part("detail", messages::SYSTEM_DENIES),
+            BackupStoreError::NO_CODE => message.with_part("detail", messages::NO_CODE),
+            BackupStoreError::NO_REASON => message.with_part("detail", messages::NO_REASON),
+            // The cloud's error code and the system's error have no translation.
+            _ => message.with("detail", detail),
+        })
     }
 }
 

@@ -270,6 +270,13 @@ fn missing_backup_advice(backup: &str) -> String {
 }
 
 impl BackupStoreError {
+    /// The `detail` if the operating system has refused access to a folder.
+    pub const SYSTEM_DENIES: &str = "the system denies access";
+    /// The `detail` if a cloud has refused a request without an error code.
+    pub const NO_CODE: &str = "no error code";
+    /// The `detail` if nothing is known about a failure.
+    pub const NO_REASON: &str = "no reason was given";
+
     /// Whether the error concerns the whole backup and not a single object. A caller that goes through many objects
     /// should then stop, because the next request would fail too.
     pub fn affects_whole_backup(&self) -> bool {
@@ -334,7 +341,7 @@ impl BackupStoreError {
         if system_error(error).as_ref().is_some_and(is_disk_full) {
             return Self::Full { backup };
         }
-        let detail = code.unwrap_or("no error code").to_owned();
+        let detail = code.unwrap_or(Self::NO_CODE).to_owned();
         match error {
             object_store::Error::NotFound { .. } => Self::Missing {
                 backup,
@@ -360,7 +367,7 @@ impl BackupStoreError {
         if let Some(error) = &system_error
             && error.kind() == io::ErrorKind::PermissionDenied
         {
-            let detail = "the system denies access".to_owned();
+            let detail = Self::SYSTEM_DENIES.to_owned();
             return Self::Denied { backup, detail };
         }
         let system_text = system_error.map(|error| error.to_string());
@@ -391,7 +398,7 @@ impl BackupStoreError {
                             .map(str::to_owned)
                             .or(system_text)
                             .or(status)
-                            .unwrap_or_else(|| "no reason was given".to_owned()),
+                            .unwrap_or_else(|| Self::NO_REASON.to_owned()),
                     },
                 }
             }

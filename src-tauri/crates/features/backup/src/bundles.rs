@@ -258,9 +258,10 @@ impl Bundles {
     fn report(&self, backup: &Backup, store: &BackupStore) -> Result<()> {
         let names = BTreeMap::from_iter(backup.projection().view().devices()?);
         let name = |range: &EditRange| {
-            names
-                .get(&range.author.device)
-                .map_or(messages::of_branches::UNKNOWN_DEVICE.0, String::as_str)
+            names.get(&range.author.device).map_or(
+                messages::of_branches::UNKNOWN_DEVICE.sentence,
+                String::as_str,
+            )
         };
         let authors = self
             .listing

@@ -5,37 +5,41 @@ use kinfolio_messages::{Message, MessageText};
 use kinfolio_node::BundleError;
 
 kinfolio_messages::messages! {
-    REMOVED = "this device was removed, so it no longer uses the household's backup";
-    HISTORY_LEFT_OUT = "a restore from this backup would leave out this device's photos and changes, because another PC has replaced the recovery key or removed this device. So the backup is no copy of them. Join that PC again, or choose another backup here";
-    ORIGINALS_LOST = "{count} originals that the household had stored are missing in the backup {bucket}, for example {first}. Make sure that no person and no lifecycle rule deletes anything there. If you have another copy of them, import it";
-    ONLY_IN_EARLIER = "the earlier backup {earlier} has the only copy of {count} of your originals, and they cannot be read there: connect it, so that they are copied to {bucket}";
-    LOSS_ON_DISK = "{loss}. If you replaced the backup with an older copy, its originals are checked as well and stored again if they are missing. Leave the disk connected until nothing is waiting any more";
-    BUNDLE_UNUSED = "a file with changes from {name} in the backup {bucket} is not used, because {why}";
-    BUNDLE_LEFT_OUT = "a file with changes from {name} in the backup was left out, because {why}";
-    BUNDLE_DAMAGED = "it is damaged";
-    BUNDLE_NEWER = "a later version of Kinfolio wrote it";
-    BUNDLE_FORGED = "no device of this household signed it";
-    BUNDLE_UNKNOWN = "it builds on changes of the household that this device does not have";
-    UPDATE_HERE = "{why}: update Kinfolio on this device";
-    IMPORT_AGAIN = "{why}: that device is removed, so import its last photos again from where they came";
-    STORE_AGAIN = "{why}: switch that device on with the backup connected, so that it stores them again";
-    EARLIER_MISSING = "earlier changes are missing there: switch that device on with the backup connected";
-    UPDATE_THERE = "{name} runs an older version of Kinfolio: update it there";
-    CHANGES_INCOMPLETE = "some changes from {name} build on earlier ones that the backup lacks, so photos or edits may be missing";
-    BRANCH_LIST_LOST = "the file {file} of the backup, which lists a branch of the ledger, is missing or damaged";
-    UNLISTED_SEGMENT = "the backup has a part of the ledger to which no other file leads";
-    ACCESS_PAUSED = "links and tokens are off, because what is missing may have hidden a photo or revoked one of them: hide again what must be hidden, then switch them on in the app or with `kinfolio resume-access`";
-    UNRECORDED_DAMAGED = "the original {id} has no record, and is damaged in the backup";
-    ONE_UNRECORDED = "1 original has no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden";
-    UNRECORDED = "{count} originals have no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden";
-    WAITING = "{what}: start Kinfolio, and accept or dismiss them";
-    LEFT_BY_REMOVED = "the removed device {name} has left photos or changes in the backup";
-    COULD_SHOW_MORE = "changes from {name} could unhide photos or make a link show more";
+    REMOVED = "backup.device_removed", "this device was removed, so it no longer uses the household's backup";
+    HISTORY_LEFT_OUT = "backup.history_left_out", "a restore from this backup would leave out this device's photos and changes, because another PC has replaced the recovery key or removed this device. So the backup is no copy of them. Join that PC again, or choose another backup here";
+    ORIGINALS_LOST = "backup.originals_lost", "{count} originals that the household had stored are missing in the backup {bucket}, for example {first}. Make sure that no person and no lifecycle rule deletes anything there. If you have another copy of them, import it";
+    ONLY_IN_EARLIER = "backup.only_in_earlier", "the earlier backup {earlier} has the only copy of {count} of your originals, and they cannot be read there: connect it, so that they are copied to {bucket}";
+    LOSS_ON_DISK = "backup.loss_on_disk", "{loss}. If you replaced the backup with an older copy, its originals are checked as well and stored again if they are missing. Leave the disk connected until nothing is waiting any more";
+    BUNDLE_UNUSED = "backup.bundle_unused", "a file with changes from {name} in the backup {bucket} is not used, because {why}";
+    BUNDLE_LEFT_OUT = "backup.bundle_left_out", "a file with changes from {name} in the backup was left out, because {why}";
+    BUNDLE_DAMAGED = "backup.bundle_damaged", "it is damaged";
+    BUNDLE_NEWER = "backup.bundle_newer", "a later version of Kinfolio wrote it";
+    BUNDLE_FORGED = "backup.bundle_forged", "no device of this household signed it";
+    BUNDLE_UNKNOWN = "backup.bundle_unknown", "it builds on changes of the household that this device does not have";
+    UPDATE_HERE = "backup.update_here", "{why}: update Kinfolio on this device";
+    IMPORT_AGAIN = "backup.import_again", "{why}: that device is removed, so import its last photos again from where they came";
+    STORE_AGAIN = "backup.store_again", "{why}: switch that device on with the backup connected, so that it stores them again";
+    EARLIER_MISSING = "backup.earlier_missing", "earlier changes are missing there: switch that device on with the backup connected";
+    UPDATE_THERE = "backup.update_there", "{name} runs an older version of Kinfolio: update it there";
+    CHANGES_INCOMPLETE = "backup.changes_incomplete", "some changes from {name} build on earlier ones that the backup lacks, so photos or edits may be missing";
+    BRANCH_LIST_LOST = "backup.branch_list_lost", "the file {file} of the backup, which lists a branch of the ledger, is missing or damaged";
+    UNLISTED_SEGMENT = "backup.unlisted_segment", "the backup has a part of the ledger to which no other file leads";
+    ACCESS_PAUSED = "backup.access_paused", "links and tokens are off, because what is missing may have hidden a photo or revoked one of them: hide again what must be hidden, then switch them on in the app or with `kinfolio resume-access`";
+    UNRECORDED_DAMAGED = "backup.unrecorded_damaged", "the original {id} has no record, and is damaged in the backup";
+    ONE_UNRECORDED = "backup.one_unrecorded", "1 original has no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden";
+    UNRECORDED = "backup.unrecorded", "{count} originals have no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden";
+    WAITING = "backup.changes_waiting", "{what}: start Kinfolio, and accept or dismiss them";
+    LEFT_BY_REMOVED = "backup.left_by_removed", "the removed device {name} has left photos or changes in the backup";
+    COULD_SHOW_MORE = "backup.could_show_more", "changes from {name} could unhide photos or make a link show more";
 }
 
-/// `text` with the `{name}` of a device, which may be unknown.
+/// `text` with the `{name}` of a device, which is the sentence of `UNKNOWN_DEVICE` if the device is unknown.
 pub(crate) fn about_device(text: MessageText, name: &str) -> Message {
-    Message::from(text).with_text("name", name, &[of_branches::UNKNOWN_DEVICE])
+    if name == of_branches::UNKNOWN_DEVICE.sentence {
+        text.with_part("name", of_branches::UNKNOWN_DEVICE)
+    } else {
+        text.with("name", name)
+    }
 }
 
 /// Why a bundle is refused, as it follows the word "because".

@@ -207,12 +207,12 @@ fn with_advice(reason: Message) -> Message {
         (DENIED, messages::DENIED_UNCHECKED),
         (UNREADABLE, messages::UNREADABLE_UNCHECKED),
     ];
-    let Some((_, advice)) = advice.iter().find(|(bare, _)| bare.0 == reason.sentence()) else {
+    let Some((_, advice)) = advice.iter().find(|(bare, _)| reason.is(*bare)) else {
         return reason;
     };
     let values = reason.values();
     let values = values.map(|(name, value)| (name.to_owned(), value.to_owned()));
-    Message::quoted(advice.0.to_owned(), values)
+    Message::quoted(advice.sentence.to_owned(), values)
 }
 
 /// Whether `path` is a folder with nothing but folders in it. The mount point of a disconnected disk looks like that.

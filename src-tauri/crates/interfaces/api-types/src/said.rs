@@ -1,16 +1,20 @@
-//! Messages with separate text and values, so that a page can translate them.
+//! Messages with their id, text and values apart, so that a page can translate them.
 
 use std::collections::BTreeMap;
 
-use kinfolio_library::messages::{Message, Trouble};
+use kinfolio_library::messages::{self, Message, Trouble};
 use serde::{Deserialize, Serialize};
 
 /// A message and its values.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct SaidBody {
+    /// The stable name of the message. Missing if this version does not know the sentence.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(schema_with = known_ids))]
+    pub id: Option<String>,
     /// The English text, with `{names}` as placeholders for values.
-    #[cfg_attr(feature = "openapi", schema(schema_with = known))]
+    #[cfg_attr(feature = "openapi", schema(schema_with = known_sentences))]
     pub sentence: String,
     /// The values by placeholder.
     pub values: BTreeMap<String, String>,
@@ -20,17 +24,31 @@ pub struct SaidBody {
     pub parts: BTreeMap<String, SaidBody>,
 }
 
-/// All known messages, so that translations can be checked for completeness.
+/// All ids. A test of the UI reads them from the description, and checks that each has its text.
 #[cfg(feature = "openapi")]
-fn known() -> utoipa::openapi::Object {
+fn known_ids() -> utoipa::openapi::Object {
+    one_of(
+        "The stable name of the message. Missing if this version does not know the sentence.",
+        messages::of_all_crates().map(|text| text.id),
+    )
+}
+
+/// All sentences, in the order of [`known_ids`].
+#[cfg(feature = "openapi")]
+fn known_sentences() -> utoipa::openapi::Object {
+    one_of(
+        "The English text, with `{names}` as placeholders for values.",
+        messages::of_all_crates().map(|text| text.sentence),
+    )
+}
+
+#[cfg(feature = "openapi")]
+fn one_of(description: &str, all: impl Iterator<Item = &'static str>) -> utoipa::openapi::Object {
     use utoipa::openapi::schema::{ObjectBuilder, Type};
 
-    let all = kinfolio_library::messages::of_all_crates().map(|sentence| sentence.0);
     ObjectBuilder::new()
         .schema_type(Type::String)
-        .description(Some(
-            "The English text, with `{names}` as placeholders for values.",
-        ))
+        .description(Some(description))
         .enum_values(Some(all))
         .build()
 }
@@ -39,6 +57,7 @@ impl From<&Message> for SaidBody {
     fn from(said: &Message) -> Self {
         let values = said.values();
         Self {
+            id: messages::id_of(said).map(str::to_owned),
             sentence: said.sentence().to_owned(),
             values: values
                 .map(|(name, value)| (name.to_owned(), value.to_owned()))

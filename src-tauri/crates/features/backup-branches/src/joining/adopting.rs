@@ -396,7 +396,7 @@ impl Findings {
     /// The name of a device, or a text that says that the device is unknown.
     pub fn name(&self, device: DeviceId) -> String {
         let name = self.signers.name(device);
-        name.unwrap_or(UNKNOWN_DEVICE.0).to_owned()
+        name.unwrap_or(UNKNOWN_DEVICE.sentence).to_owned()
     }
 
     /// Adds the edits `range` to the work of `device` that waits for a person.

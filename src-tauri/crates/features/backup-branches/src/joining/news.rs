@@ -3,7 +3,7 @@
 //! notice that two PCs have drifted apart.
 
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_messages::{Message, Trouble};
+use kinfolio_messages::{Message, Trouble, plain_english};
 use kinfolio_node::{Node, Status};
 
 use super::reading::{Gap, OtherBranches};
@@ -93,7 +93,8 @@ pub fn about_forgery(others: &OtherBranches) -> Option<String> {
 /// Turns a text of [`about_active_branch`] or [`about_forgery`] into a problem for the status. A device saves only the
 /// English text, so the message is parsed from it.
 pub fn as_trouble(text: String) -> Trouble {
-    match messages::FORGED.parse(&text, &[messages::BRANCH_SEGMENT, messages::SEGMENT]) {
+    let segments = [messages::BRANCH_SEGMENT, messages::SEGMENT];
+    match plain_english::parse(&text, &[messages::FORGED], &segments) {
         Some(forgery) => forgery.into(),
         None => Trouble::coded("two_ledgers", text),
     }

@@ -455,7 +455,12 @@ mod tests {
         );
         assert_eq!(
             results.take(),
-            ["1", "2", messages::MISSING.0, messages::MISSING.0]
+            [
+                "1",
+                "2",
+                messages::MISSING.sentence,
+                messages::MISSING.sentence
+            ]
         );
     }
 

@@ -351,7 +351,7 @@ impl Import<'_> {
     /// Moves the messages about what a GPS track covers from `warnings` to the job's notes, because they are no
     /// warnings.
     fn take_notes(&self, warnings: &mut Vec<Message>) {
-        for note in warnings.extract_if(.., |warning| warning.sentence() == TRACK_COVERS.0) {
+        for note in warnings.extract_if(.., |warning| warning.is(TRACK_COVERS)) {
             self.change(|job| {
                 if job.notes.len() < TRACK_NOTES_MAX {
                     job.notes.push(note);
@@ -434,7 +434,7 @@ impl Import<'_> {
             (job.versions, job.parts, job.other_files) = counts;
             (job.current, job.previews) = (None, None);
             job.ids = ids;
-            job.notes.retain(|note| note.sentence() == TRACK_COVERS.0);
+            job.notes.retain(|note| note.is(TRACK_COVERS));
             job.notes.extend(undefined.into_iter().chain(clock));
             match ended {
                 Ok(summary) if summary.cancelled => {

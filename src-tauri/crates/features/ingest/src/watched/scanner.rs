@@ -228,7 +228,7 @@ impl Scanner {
             };
             if let Some(reason) = self.seen().why_left_out(&fingerprint) {
                 // `NO_PHOTO` is stored for all reasons that the file itself shows, so the exact one is looked up again.
-                let reason = if reason.0 == messages::NO_PHOTO.0 {
+                let reason = if reason == messages::NO_PHOTO {
                     arriving::why_left_out(&path)
                 } else {
                     reason.into()

@@ -29,7 +29,7 @@ const REASONS: [MessageText; 4] = [
 pub(super) fn left_out(mut fingerprint: Fingerprint, reason: &Message) -> Fingerprint {
     fingerprint[0] ^= 1 + REASONS
         .iter()
-        .position(|known| known.0 == reason.sentence())
+        .position(|known| reason.is(*known))
         .unwrap_or(0) as u8;
     fingerprint
 }
