@@ -114,6 +114,8 @@ export default defineConfig({
           groups: [
             // What the first page needs stays one script, whatever later pages share with it.
             { name: 'index', tags: ['$initial'], priority: 3 },
+            // The translation files of one language come as one script.
+            { name: (id) => /src\/i18n\/\w+\/(\w+)\.json/.exec(id)?.[1] ?? null, priority: 2 },
             { name: 'map', test: /src\/map\//, priority: 2 },
             // So that a page comes in two scripts rather than in one for each control that it has in common.
             { name: 'shared', test: /src\/(?!i18n\/)/, minShareCount: 2, priority: 1 },

@@ -262,4 +262,25 @@ mod tests {
             ]
         );
     }
+
+    #[test]
+    fn no_english_is_built_into_the_menu() {
+        let words = Words::pseudo();
+        let summary = Summary {
+            tone: Tone::Warning,
+            sentences: vec![SentenceId::ConnectDisk.into()],
+            ..Summary::default()
+        };
+        for content in [
+            Content::of(&summary, &[], &words),
+            Content::without_library(true, &words),
+            Content::without_library(false, &words),
+        ] {
+            for line in content.lines() {
+                let text = &line.text;
+                let has_english = text.contains(|letter: char| letter.is_ascii_alphabetic());
+                assert!(text.contains('ж') && !has_english, "{text}");
+            }
+        }
+    }
 }

@@ -178,7 +178,7 @@ fn every_error_that_people_see_has_a_german_text() {
     let missing: Vec<_> = codes.difference(&known).collect();
     assert!(
         missing.is_empty(),
-        "not in ui/src/i18n/de/errors-by-code.ts: {missing:?}"
+        "no `error.CODE` in ui/src/i18n/library: {missing:?}"
     );
     let needless: Vec<_> = never_shown
         .iter()
@@ -190,29 +190,17 @@ fn every_error_that_people_see_has_a_german_text() {
     );
 }
 
-/// The German texts by code. Some pages have their own, such as `join.wrong.CODE`.
+/// The German texts by code: `error.CODE`, or else a dialog's `error.CODE.DIALOG`. A test of the UI checks that all
+/// languages have the same keys.
 fn german() -> BTreeMap<String, String> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../ui/src/i18n/de");
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../ui/src/i18n/library/de.json");
+    let all: BTreeMap<String, String> = serde_json::from_slice(&fs::read(file).unwrap()).unwrap();
     let mut texts = BTreeMap::new();
-    for (file, has_own) in [
-        ("start.ts", true),
-        ("bucket.ts", true),
-        ("errors-by-code.ts", false),
-    ] {
-        let text = fs::read_to_string(folder.join(file)).unwrap();
-        for line in text.replace(":\n    ", ": ").lines() {
-            let Some((key, text)) = line.trim().split_once(": ") else {
-                continue;
-            };
-            let key = key.trim_matches('\'');
-            let code = if has_own {
-                key.split_once(".wrong.").map(|(_, code)| code)
-            } else {
-                Some(key)
-            };
-            if let Some(code) = code {
-                texts.insert(code.to_owned(), text.trim_matches([',', '\'']).to_owned());
-            }
+    // The keys are sorted, so `error.CODE` comes before the texts of dialogs.
+    for (key, text) in all {
+        if let Some(rest) = key.strip_prefix("error.") {
+            let code = rest.split('.').next().unwrap();
+            texts.entry(code.to_owned()).or_insert(text);
         }
     }
     texts

@@ -25,7 +25,7 @@
  * - `phone/`: the page on which a phone uploads, which is built from `ui/phone.html`
  * - `household/`: first start, joining, devices, backup and recovery
  * - `settings/`, `access/`, `shell/`: settings, the password and tokens, and how the app behaves on the desktop
- * - `i18n/`: all texts, in one file for each folder and language
+ * - `i18n/`: all texts, in JSON files for each language
  */
 import './design/tokens.css';
 import './design/base.css';

@@ -31,7 +31,7 @@
     try {
       const { has_backup, remarks = [] } = await token.with((given) => backup.test(of, restoring, given));
       const works = has_backup || !restoring;
-      last = { of, works, remarks, text: t(works ? 'location.works' : 'restore.wrong.no_ledger') };
+      last = { of, works, remarks, text: t(works ? 'location.works' : 'error.no_ledger.restore') };
     } catch (error) {
       last = { of, works: false, text: form.why(error) ?? texts.capitalised(messageOf(error)) };
     } finally {

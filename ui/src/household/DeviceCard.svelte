@@ -95,7 +95,7 @@
         danger: true,
         disabled: isNeeded,
         choose: onremove,
-        ...(isNeeded ? { hint: t('device.last.voter') } : {}),
+        ...(isNeeded ? { hint: t('error.last_voter.household') } : {}),
       });
     }
     return entries;

@@ -6,7 +6,7 @@
   import type { Inviter } from '../backend/welcome';
   import { ClickGuard } from '../design/click-guard.svelte';
   import IndefiniteProgress from '../design/IndefiniteProgress.svelte';
-  import { t } from '../i18n/i18n';
+  import { t, texts } from '../i18n/i18n';
   import Fold from '../settings/Fold.svelte';
   import { isTooLong } from './device';
   import DeviceField from './DeviceField.svelte';
@@ -109,20 +109,7 @@
   }
 
   function why(error: unknown): string {
-    const code = codeOf(error);
-    switch (code) {
-      case 'bad_invitation':
-      case 'invitation_refused':
-      case 'joining_declined':
-      case 'inviter_unreachable':
-      case 'nearby_gone':
-      case 'no_quorum':
-      case 'bad_name':
-      case 'name_taken':
-        return t(`join.wrong.${code}`);
-      default:
-        return t('join.failed', { reason: messageOf(error) });
-    }
+    return texts.errorIn(['join', 'name'], codeOf(error)) ?? t('join.failed', { reason: messageOf(error) });
   }
 
   async function fail(at: Part, message: string | null) {

@@ -4,7 +4,7 @@
   import { codeOf, messageOf } from '../backend/backend';
   import type { Restored, RestoreProgress } from '../backend/types';
   import IndefiniteProgress from '../design/IndefiniteProgress.svelte';
-  import { t } from '../i18n/i18n';
+  import { t, texts } from '../i18n/i18n';
   import { isTooLong } from './device';
   import DeviceField from './DeviceField.svelte';
   import { LocationForm } from './location.svelte';
@@ -136,21 +136,8 @@
   }
 
   function why(error: unknown): string {
-    const code = codeOf(error);
-    switch (code) {
-      case 'bad_key':
-      case 'wrong_key':
-      case 'key_replaced':
-      case 'no_ledger':
-      case 'restoring_stopped':
-      case 'disk_full':
-        return t(`restore.wrong.${code}`);
-      case 'bad_name':
-      case 'name_taken':
-        return t(`join.wrong.${code}`);
-      default:
-        return form.why(error) ?? t('restore.failed', { reason: messageOf(error) });
-    }
+    const known = texts.errorIn(['restore', 'name'], codeOf(error)) ?? form.why(error);
+    return known ?? t('restore.failed', { reason: messageOf(error) });
   }
 
   async function fail(at: At, message: string) {

@@ -187,7 +187,7 @@ describe('a restored PC', () => {
   it('tells of a file that was put back, without a warning in the status line', async () => {
     const sentence =
       'the file {name} of this PC was lost or damaged, and was put back from its copy. If that happens again, have the disk checked';
-    const said = { sentence, values: { name: 'purges.json' } } as const;
+    const said = { id: 'library.file_put_back', sentence, values: { name: 'purges.json' } } as const;
     await open({}, { lost_files: [{ name: 'purges.json', detail: '', said, repaired: true }] });
     expect(text('lost-file')).toContain('The file purges.json of this PC was lost or damaged');
   });

@@ -13,7 +13,7 @@ import type {
   Recovered,
   Rehearsal,
 } from '../backend/types';
-import { t } from '../i18n/i18n';
+import { texts } from '../i18n/i18n';
 import { FoldersState } from '../in-place/folders.svelte';
 import { stage, type Stage } from './invitation';
 import { SettingsState } from './settings.svelte';
@@ -291,12 +291,7 @@ function readCompared(): string[] {
 
 /** Why a device was not changed, translated if the reason is a common one. */
 export function whyNot(error: unknown): string {
-  const code = codeOf(error);
-  if (code === 'last_voter') return t('device.last.voter');
-  if (code === 'bad_name' || code === 'name_taken') return t(`join.wrong.${code}`);
-  if (code === 'bucket_plain' || code === 'bucket_encrypted') return t(`bucket.wrong.${code}`);
-  if (code === 'members_change' || code === 'device_unknown') return t(`device.failed.${code}`);
-  return messageOf(error);
+  return texts.errorIn(['household', 'name'], codeOf(error)) ?? messageOf(error);
 }
 
 /** Whether changes are possible. Other devices ignore a removed device, and a spare PC only looks at the backup. */

@@ -7,9 +7,10 @@ const german = new Texts(['de']);
 it('says in German what a restore has left out, and why', async () => {
   await loadTexts('de');
   const said: LibraryMessage = {
+    id: 'backup.bundle_left_out',
     sentence: 'a file with changes from {name} in the backup was left out, because {why}',
     values: { name: 'Laptop', why: 'it is damaged' },
-    parts: { why: { sentence: 'it is damaged', values: {} } },
+    parts: { why: { id: 'backup.bundle_damaged', sentence: 'it is damaged', values: {} } },
   };
   expect(detailsLeftOut({ left_out: ['x'], left_out_said: [said] }, german)).toEqual([
     'eine Datei mit Änderungen des Geräts Laptop wurde nicht aus dem Backup übernommen, weil sie beschädigt ist',

@@ -1,7 +1,7 @@
 /** What somebody has entered about the place of a backup. */
 import { codeOf } from '../backend/backend';
 import type { BackupLocation, BucketState } from '../backend/types';
-import { t, texts } from '../i18n/i18n';
+import { texts } from '../i18n/i18n';
 
 export const KINDS = ['file', 's3', 'az'] as const;
 type Kind = (typeof KINDS)[number];
@@ -47,18 +47,8 @@ export class LocationForm {
   /** What an error says about this place, in the words of the form. Null if it is about something else. */
   why(error: unknown): string | null {
     const code = codeOf(error);
-    switch (code) {
-      case 'bucket_address':
-      case 'bucket_missing':
-      case 'bucket_credentials':
-        return t(`location.${this.kind === 'file' ? 'folder' : 'cloud'}.${code}`);
-      case 'bucket_unreachable':
-      case 'bucket_no_credentials':
-      case 'bucket_region':
-        return t(`location.cloud.${code}`);
-      default:
-        return null;
-    }
+    const ofFolder = this.kind === 'file' ? texts.errorIn(['backup_folder'], code) : null;
+    return ofFolder ?? texts.errorIn(['backup_cloud'], code);
   }
 }
 

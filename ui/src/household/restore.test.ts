@@ -25,24 +25,29 @@ const RESTORED: Restored = {
   ],
   left_out_said: [
     {
+      id: 'backup.bundle_left_out',
       sentence: 'a file with changes from {name} in the backup was left out, because {why}',
       values: { name: 'Laptop', why: 'it is damaged' },
     },
     {
+      id: 'backup.end_lost',
       sentence: '{segment} is missing or damaged, so its changes from block {first} on are left out',
       values: { segment: 'segment 3', first: '9' },
     },
     {
+      id: 'backup.unrecorded',
       sentence:
         '{count} originals have no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden',
       values: { count: '4' },
     },
     {
+      id: 'backup.access_paused',
       sentence:
         'links and tokens are off, because what is missing may have hidden a photo or revoked one of them: hide again what must be hidden, then switch them on in the app or with `kinfolio resume-access`',
       values: {},
     },
     {
+      id: 'backup.changes_waiting',
       sentence: '{what}: start Kinfolio, and accept or dismiss them',
       values: { what: 'changes from Laptop could unhide photos' },
     },

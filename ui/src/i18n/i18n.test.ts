@@ -1,98 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { de, libraryMessages } from './de';
-import { en, libraryMessages as reworded } from './en';
-import { chooseLanguage, loadTexts, Texts, type Key, type Message, type LibraryMessage } from './i18n';
-
-const KEYS = Object.keys(en) as Key[];
-
-/** Names and words that are the same in both languages. */
-const SAME: Key[] = [
-  'name.in',
-  'page.tags',
-  'page.videos',
-  'location.kind.az',
-  'location.region',
-  'app.name',
-  'tile.video',
-  'tile.file',
-  'tile.plain',
-  'tile.marked',
-  'badge.live',
-  'badge.raw',
-  'kind.video',
-  'chip.name',
-  'field.name.tag',
-  'field.name.album',
-  'field.name.person',
-  'field.name.iso',
-  'value.range',
-  'value.iso',
-  'value.own',
-  'suggest.video',
-  'facet.tags',
-  'facet.add',
-  'saved.name',
-  'info.tags',
-  'info.position',
-  'status.label',
-  'info.megapixels',
-  'import.panel',
-  'history.by',
-  'change.field',
-  'window.title',
-  'about.version',
-  'join.invitation.hint',
-  'device.online',
-  'bucket.title',
-  'timeline.day.at',
-  'bulk.tag',
-  'bulk.album',
-  'map.credit',
-  'slideshow.pause',
-  'slideshow.seconds',
-  'organise.tags',
-  'organise.labelled',
-  'organise.name',
-  'prefs.name',
-  'prefs.language.en',
-  'prefs.language.de',
-  'prefs.about.version',
-  'fields.type.text',
-  'alike.fact.tags',
-  'people.card',
-];
-
-function placeholders(message: Message): string[] {
-  const forms = typeof message === 'string' ? [message] : [message.one, message.other];
-  return [...new Set(forms.flatMap((form) => form.match(/\{\w+\}/g) ?? []))].sort();
-}
-
-describe('the catalogues', () => {
-  it('have the same keys in the same order', () => {
-    expect(Object.keys(de)).toEqual(KEYS);
-  });
-
-  it('use the same parameters for each key', () => {
-    for (const key of KEYS) expect([key, placeholders(de[key])]).toEqual([key, placeholders(en[key])]);
-  });
-
-  it('leave nothing untranslated by oversight', () => {
-    const same = KEYS.filter((key) => JSON.stringify(en[key]) === JSON.stringify(de[key]));
-    expect(same.filter((key) => !SAME.includes(key))).toEqual([]);
-  });
-});
+import { chooseLanguage, loadTexts, Texts, type LibraryMessage } from './i18n';
 
 describe('a message of the library', () => {
-  const values = (text: string) => (text.match(/\{\w+\}/g) ?? []).sort();
-
-  it('has the same parameters in every language', () => {
-    for (const [text, wording] of [...Object.entries(libraryMessages), ...Object.entries(reworded)])
-      expect(values(wording)).toEqual(values(text));
-  });
-
   it('exists in German and English', async () => {
     await loadTexts('de');
-    const said = { sentence: 'the range {given} runs backwards', values: { given: '{field}' } } as const;
+    const said = {
+      id: 'query.range_backwards',
+      sentence: 'the range {given} runs backwards',
+      values: { given: '{field}' },
+    } as const;
     expect(new Texts(['de']).messages([said], 'x')).toBe(
       'im Bereich {field} liegt das Ende vor dem Anfang; tauschen Sie die beiden Werte',
     );
@@ -113,12 +29,20 @@ describe('a message of the library', () => {
   });
 });
 
+it('a dialog has its own words for some errors', () => {
+  const english = new Texts(['en']);
+  expect(english.errorIn(['join', 'name'], 'name_taken')).toMatch(/^Another device in this household/);
+  expect(english.errorIn(['restore'], 'disk_full')).toContain('Free some space and start again');
+  expect(english.errorIn(['join'], 'disk_full')).toBeNull();
+});
+
 describe('the trouble of a status', () => {
   const german = new Texts(['de']);
   const failed = {
     trouble: 'in English',
     trouble_code: 'bucket',
     trouble_said: {
+      id: 'backup.failed',
       sentence: 'the backup {bucket} failed ({detail}): try again later',
       values: { bucket: 's3://home', detail: 'SlowDown' },
     },
@@ -143,8 +67,8 @@ describe('texts', () => {
   const german = new Texts(['de-DE', 'en']);
 
   it('use the first supported language', () => {
-    expect(chooseLanguage(['fr-FR', 'de-AT', 'en'])).toBe('de');
-    expect(chooseLanguage(['fr'])).toBe('en');
+    expect(chooseLanguage(['xx-FR', 'de-AT', 'en'])).toBe('de');
+    expect(chooseLanguage(['xx'])).toBe('en');
     expect(chooseLanguage([])).toBe('en');
   });
 

@@ -4,10 +4,11 @@
  */
 import type { components } from '../generated/api';
 import { keptLanguage, languagesFor } from '../settings/preferences.svelte';
-import { first as de } from './de/first';
-import type { MessageText } from './de/library-messages';
-import type { en as everything } from './en';
-import { first as en } from './en/first';
+import type app from './app/en.json';
+import type desktop from './desktop/en.json';
+import type first from './first/en.json';
+import { LANGUAGES, loadLanguage, textOf } from './languages';
+import type library from './library/en.json';
 
 /** A message of the library with its values. */
 export type LibraryMessage = components['schemas']['SaidBody'];
@@ -22,56 +23,27 @@ interface WithTrouble {
 /** A capture time, and which part of it is known. */
 export type CaptureTime = Pick<components['schemas']['Row'], 'taken_at' | 'taken_precision'>;
 
-export type Key = keyof typeof everything;
-export type Message = string | { one: string; other: string };
-export type Catalogue = Record<Key, Message>;
-/** The texts of one area in another language, with the same keys. */
-export type In<Area> = Record<keyof Area, Message>;
-export type Language = 'en' | 'de';
+/** The id of a text. A message of the library has the key `message.ID`, and an error `error.CODE`. */
+export type Key = keyof (typeof first & typeof app & typeof desktop & typeof library);
 
-/** Until a language is loaded, only its error messages for a failed load are available. */
-const catalogues: Record<Language, Partial<Catalogue>> = { en, de };
+/** A dialog that has its own words for some errors, under the keys `error.CODE.DIALOG`. */
+type Dialog<K = keyof typeof library> = K extends `error.${string}.${infer Name}` ? Name : never;
 
-/** Translations of the library's messages. In English, only those with a newer wording. */
-const libraryMessages: Record<Language, Partial<Record<MessageText, string>>> = { en: {}, de: {} };
+type Values = Record<string, string | number>;
 
-/** Translations of the library's errors by code, for errors without a translated message. */
-const errorsByCode: Record<Language, Partial<Record<string, string>>> = {
-  // The API's own texts are about scopes, tokens and commands.
-  en: {
-    in_place_missing:
-      'The original was in a folder that Kinfolio cannot find. The Household page asks where it is now.',
-    insufficient_scope: 'You are not allowed to do this here. Use the Kinfolio app on a PC.',
-    not_restorable:
-      'The backup would not bring back this PC’s photos and changes. The Household page says what to do.',
-    read_only:
-      'This PC only looks at the backup, so nothing can be changed here. Change it on the family’s PC.',
-  },
-  de: {},
-};
-
-/** Loads the texts of a language. */
-export async function loadTexts(language: Language = texts.language): Promise<void> {
-  if (language === 'de')
-    ({
-      de: catalogues.de,
-      libraryMessages: libraryMessages.de,
-      errorsByCode: errorsByCode.de,
-    } = await import('./de'));
-  else ({ en: catalogues.en, libraryMessages: libraryMessages.en } = await import('./en'));
+/** Loads the texts of a language. Until then, only those of `first/` are available. */
+export function loadTexts(language = texts.language): Promise<void> {
+  return loadLanguage(language);
 }
 
 /** The first requested language that is available. Defaults to English. */
-export function chooseLanguage(wanted: readonly string[]): Language {
-  for (const tag of wanted) {
-    const language = tag.toLowerCase().split('-')[0];
-    if (language === 'en' || language === 'de') return language;
-  }
-  return 'en';
+export function chooseLanguage(wanted: readonly string[]): string {
+  const languages = wanted.map((tag) => tag.toLowerCase().replace(/-.*/, ''));
+  return languages.find((language) => LANGUAGES.includes(language)) ?? 'en';
 }
 
 export class Texts {
-  readonly language: Language;
+  readonly language: string;
   private readonly plural: Intl.PluralRules;
   private readonly numbers: Intl.NumberFormat;
   private readonly dates = new Map<string, Intl.DateTimeFormat>();
@@ -85,20 +57,17 @@ export class Texts {
     this.numbers = new Intl.NumberFormat(this.locale, { maximumFractionDigits: 1 });
   }
 
-  t(key: Key, parameters: Record<string, string | number> = {}): string {
-    const message = catalogues[this.language][key] ?? '';
-    const text = typeof message === 'string' ? message : message[this.form(parameters['count'])];
-    return this.filled(text, parameters);
+  t(key: Key, parameters: Values = {}): string {
+    return this.find(key, parameters) ?? '';
   }
 
   /** Translates messages of the library. Falls back to `english` if one of them is unknown. */
   messages(said: readonly LibraryMessage[], english: string): string {
-    const known = said.flatMap(({ sentence, values, parts = {} }) => {
-      const text = libraryMessages[this.language][sentence] ?? (this.language === 'en' && sentence);
+    const known = said.flatMap(({ id = '', values, parts = {} }) => {
       const translated = { ...values };
       for (const [name, part] of Object.entries(parts))
         translated[name] = this.messages([part], values[name] ?? '');
-      return text ? this.filled(text, translated) : [];
+      return this.find(`message.${id}`, translated) ?? [];
     });
     return known.length > 0 && known.length === said.length ? known.join('; ') : english;
   }
@@ -110,18 +79,26 @@ export class Texts {
 
   /** Translates an error by its message or its code. Falls back to `english`. */
   problem(code: string, said: LibraryMessage | null | undefined, english: string): string {
-    const byCode = errorsByCode[this.language][code];
-    return this.messages(said ? [said] : [], byCode ? this.filled(byCode, { detail: english }) : english);
+    return this.messages(said ? [said] : [], this.find(`error.${code}`, { detail: english }) ?? english);
+  }
+
+  /** The words for an error of the first of these dialogs that has its own. `null` if none has. */
+  errorIn(dialogs: readonly Dialog[], code: string): string | null {
+    return dialogs.flatMap((dialog) => this.find(`error.${code}.${dialog}`) ?? [])[0] ?? null;
   }
 
   /** Translates the `trouble` of a status like an error. `null` if there is none. */
   trouble({ trouble, trouble_said, trouble_code }: WithTrouble): string | null {
     if (!trouble) return null;
+    // The library's own text can say more than its message or code, such as what it was doing with a file.
     return this.language === 'en' ? trouble : this.problem(trouble_code ?? '', trouble_said, trouble);
   }
 
-  private filled(text: string, parameters: Record<string, string | number>): string {
-    return text.replace(/\{(\w+)\}/g, (whole, name: string) => {
+  /** The text with this key and these parameters, if the language has such a text. */
+  private find(key: string, parameters: Values = {}): string | undefined {
+    const text = textOf(this.language, key);
+    const template = typeof text === 'object' ? (text[this.form(parameters['count'])] ?? text.other) : text;
+    return template?.replace(/\{(\w+)\}/g, (whole, name: string) => {
       const value = parameters[name];
       if (value === undefined) return whole;
       return typeof value === 'number' ? this.numbers.format(value) : value;
@@ -200,8 +177,8 @@ export class Texts {
     return `\u2068${name}\u2069`;
   }
 
-  private form(count: string | number | undefined): 'one' | 'other' {
-    return typeof count === 'number' && this.plural.select(count) === 'one' ? 'one' : 'other';
+  private form(count: string | number | undefined): Intl.LDMLPluralRule {
+    return typeof count === 'number' ? this.plural.select(count) : 'other';
   }
 
   private format(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
@@ -225,6 +202,6 @@ export const texts = new Texts(
   typeof navigator === 'undefined' ? ['en'] : languagesFor(keptLanguage(), systemLanguages()),
 );
 
-export function t(key: Key, parameters: Record<string, string | number> = {}): string {
+export function t(key: Key, parameters: Values = {}): string {
   return texts.t(key, parameters);
 }

@@ -1,17 +1,22 @@
-/** Texts for the pages that are built apart from the app, in the browser's language. */
-type Texts<Key extends string> = Record<Key, string | { one: string; other: string }>;
+/** Texts for the pages that are built apart from the app, in the browser's language. It must run on a TV of 2019. */
+import type { Catalogue } from './files';
 
-export const locale = navigator.languages.find((tag) => /^(en|de)\b/i.test(tag)) ?? 'en';
+/** `files` has the page's texts in all languages, by paths that end like `/de.json`. */
+export function pageTexts<Key extends string>(files: Record<string, Catalogue>) {
+  const languageOf = (tag: string) => tag.toLowerCase().replace(/-.*/, '');
+  const textsFor = (tag: string) =>
+    Object.entries(files).find(([path]) => path.endsWith(`/${languageOf(tag)}.json`))?.[1];
+  const locale = navigator.languages.find(textsFor) ?? 'en';
+  const catalogue = textsFor(locale);
 
-export const language = locale.slice(0, 2).toLowerCase();
-
-export function translator<Key extends string>(en: Texts<Key>, de: Texts<NoInfer<Key>>) {
-  return (key: Key, values: Record<string, string | number> = {}): string => {
-    const message: Texts<string>[string] = (language === 'de' ? de : en)[key];
-    const text = typeof message === 'string' ? message : message[values['count'] === 1 ? 'one' : 'other'];
-    return text.replace(
+  function t(key: Key, values: Record<string, string | number> = {}): string {
+    const text = catalogue?.[key] ?? '';
+    const form = () => new Intl.PluralRules(locale).select(Number(values['count']));
+    return (typeof text === 'string' ? text : (text[form()] ?? text.other)).replace(
       /\{(\w+)\}/g,
       (whole: string, name: string) => values[name]?.toLocaleString(locale) ?? whole,
     );
-  };
+  }
+
+  return { t, locale, language: languageOf(locale) };
 }

@@ -78,15 +78,5 @@ export function mayBeDeleted({ question }: FolderInPlace): boolean {
 
 /** Why an answer was refused. The library's own sentences name commands and options. */
 export function whyRefused(error: unknown, words: Texts = texts): string {
-  const code = codeOf(error);
-  switch (code) {
-    case 'folder_unknown':
-    case 'not_a_folder':
-    case 'folder_not_empty':
-    case 'no_room':
-    case 'nothing_to_get':
-      return words.t(`own.wrong.${code}`);
-    default:
-      return words.t('own.failed', { reason: messageOf(error) });
-  }
+  return words.errorIn(['folder'], codeOf(error)) ?? words.t('own.failed', { reason: messageOf(error) });
 }

@@ -67,7 +67,9 @@ export const albumNames = new SvelteSet<string>();
 
 /** The name of an album or a place as people see it. Two albums never look like one. Reactive. */
 export function shownName(name: string, to = texts): string {
-  const shown = to.language === 'en' ? name : translated(name, to, placeNames);
+  // The library has the names of places in English and German only.
+  const places = to.language === 'de' ? placeNames : { get: () => undefined };
+  const shown = to.language === 'en' ? name : translated(name, to, places);
   return albumNames.has(shown) && albumNames.has(name) ? name : shown;
 }
 

@@ -28,7 +28,7 @@
     <h4>{t('found.things')}</h4>
     <ul class="chips">
       {#each things as thing (thing.id)}
-        {@const name = thing[texts.language]}
+        {@const name = texts.language === 'de' ? thing.de : thing.en}
         <li>
           <button
             data-testid="info-thing"

@@ -6,11 +6,11 @@
 import '../design/tokens.css';
 import '../design/base.css';
 import { mount } from 'svelte';
-import { language } from '../i18n/small-page';
 import { readAsOf, wipe } from '../offline/registration';
 import { read, write } from '../settings/stored';
 import Phone from './Phone.svelte';
 import { Sending } from './sending.svelte';
+import { language } from './texts';
 
 const LINK_KEY = 'kinfolio.phone';
 

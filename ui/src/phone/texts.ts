@@ -1,6 +1,8 @@
 /** The texts of the phone's page. */
-import { phone as de } from '../i18n/de/phone';
-import { phone as en } from '../i18n/en/phone';
-import { translator } from '../i18n/small-page';
+import type { Catalogue } from '../i18n/files';
+import type english from '../i18n/phone/en.json';
+import { pageTexts } from '../i18n/small-page';
 
-export const t = translator(en, de);
+export const { t, language } = pageTexts<keyof typeof english>(
+  import.meta.glob<Catalogue>('../i18n/phone/*.json', { import: 'default', eager: true }),
+);

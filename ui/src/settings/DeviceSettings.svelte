@@ -4,7 +4,8 @@
   import { isTooLong, NAME_CHARS_MAX, NAME_TYPED_MAX } from '../household/device';
   import { mayChange, whyNot } from '../household/household-state.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { LANGUAGES, THEMES, type LanguagePreference } from './preferences.svelte';
+  import { LANGUAGES, nameOfLanguage } from '../i18n/languages';
+  import { THEMES } from './preferences.svelte';
   import Row from './Row.svelte';
   import Section from './Section.svelte';
 
@@ -93,10 +94,11 @@
       data-testid="prefs-language"
       aria-labelledby="{id}-language"
       value={preferences.language}
-      onchange={(event) => preferences.chooseLanguage(event.currentTarget.value as LanguagePreference)}
+      onchange={(event) => preferences.chooseLanguage(event.currentTarget.value)}
     >
+      <option value="system">{t('prefs.language.system')}</option>
       {#each LANGUAGES as language (language)}
-        <option value={language}>{t(`prefs.language.${language}`)}</option>
+        <option value={language}>{nameOfLanguage(language)}</option>
       {/each}
     </select>
   </Row>

@@ -104,7 +104,7 @@
   {/if}
   {#snippet hint()}
     {#if tried && wrong}
-      {t(`fields.wrong.${wrong}`)}
+      {t(wrong === 'alike' ? 'error.field_alike.field' : `fields.wrong.${wrong}`)}
     {:else if narrower}
       {t('fields.narrower', { count: field?.count ?? 0 })}
     {:else if field === null}

@@ -1,7 +1,7 @@
 /** The household's custom fields for the settings page. */
 import { codeOf, messageOf, type Backend } from '../backend/backend';
 import type { BackendEvent, EditState, OwnField } from '../backend/types';
-import { t } from '../i18n/i18n';
+import { texts } from '../i18n/i18n';
 
 /** Minimum time between updates of the list. */
 const REFRESH_MS = 700;
@@ -68,9 +68,5 @@ export class FieldsState {
 
 /** Why a field was not changed, translated if the reason is a common one. */
 export function whyNot(error: unknown): string {
-  const code = codeOf(error);
-  if (code === 'field_alike') return t('fields.wrong.alike');
-  if (code === 'too_many') return t('fields.wrong.full');
-  if (code === 'field_unknown') return t('fields.wrong.gone');
-  return messageOf(error);
+  return texts.errorIn(['field'], codeOf(error)) ?? messageOf(error);
 }

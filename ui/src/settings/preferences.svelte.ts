@@ -1,11 +1,11 @@
 /** Preferences of this device: theme and language. Stored in the browser or the desktop window. */
-import type { Language } from '../i18n/i18n';
+import { LANGUAGES } from '../i18n/languages';
 
 export const THEMES = ['system', 'light', 'dark'] as const;
-export const LANGUAGES = ['system', 'en', 'de'] as const;
 
 export type Theme = (typeof THEMES)[number];
-export type LanguagePreference = (typeof LANGUAGES)[number];
+/** `system`, or one of `LANGUAGES`. */
+export type LanguagePreference = string;
 
 const THEME_KEY = 'kinfolio.theme';
 const LANGUAGE_KEY = 'kinfolio.language';
@@ -23,7 +23,7 @@ export function languageOf(kept: string | null): LanguagePreference {
 export function languagesFor(preference: LanguagePreference, system: readonly string[]): string[] {
   if (preference === 'system') return [...system];
   const regional = system.filter((tag) => tag.toLowerCase().split('-')[0] === preference);
-  return [...regional, preference satisfies Language, ...system.filter((tag) => !regional.includes(tag))];
+  return [...regional, preference, ...system.filter((tag) => !regional.includes(tag))];
 }
 
 export function keptLanguage(): LanguagePreference {

@@ -1,12 +1,14 @@
 /** Entry point of the TV's page. It shows a code until a parent has entered that, and then plays what was chosen. */
 import './tv.css';
 import type { TvStatus } from '../backend/types';
-import { tv as de } from '../i18n/de/tv';
-import { tv as en } from '../i18n/en/tv';
-import { language, translator } from '../i18n/small-page';
+import type { Catalogue } from '../i18n/files';
+import { pageTexts } from '../i18n/small-page';
+import type english from '../i18n/tv/en.json';
 import { Player } from './player';
 
-const t = translator(en, de);
+const { t, language } = pageTexts<keyof typeof english>(
+  import.meta.glob<Catalogue>('../i18n/tv/*.json', { import: 'default', eager: true }),
+);
 
 const WAITING_MS = 1500;
 /** Each photo is checked when it is loaded. This is for the one on the screen, and the list can be long. */

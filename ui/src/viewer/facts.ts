@@ -40,8 +40,9 @@ export function pixels({ width, height }: { width: number; height: number }, wor
 export function position([latitude = 0, longitude = 0]: readonly number[], words: Texts = texts): string {
   const degrees = (value: number) =>
     `${words.number(Math.abs(value), { minimumFractionDigits: 5, maximumFractionDigits: 5 })}°`;
-  const east = words.language === 'de' ? 'O' : 'E';
-  return `${degrees(latitude)} ${latitude < 0 ? 'S' : 'N'}, ${degrees(longitude)} ${longitude < 0 ? 'W' : east}`;
+  const northOrSouth = words.t(latitude < 0 ? 'compass.south' : 'compass.north');
+  const eastOrWest = words.t(longitude < 0 ? 'compass.west' : 'compass.east');
+  return `${degrees(latitude)} ${northOrSouth}, ${degrees(longitude)} ${eastOrWest}`;
 }
 
 const SOURCES: Record<string, Key> = {

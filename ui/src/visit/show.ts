@@ -2,8 +2,8 @@
 import '../design/tokens.css';
 import '../design/base.css';
 import { mount } from 'svelte';
-import { language } from '../i18n/small-page';
 import type { SharedAlbum } from './shared-album';
+import { language } from './texts';
 import Visit from './Visit.svelte';
 
 export function show(visit: SharedAlbum): void {

@@ -1,10 +1,12 @@
 /** The texts and dates of the page for visitors, in the browser's language. */
 import type { SharedPhoto } from '../backend/types';
-import { visit as de } from '../i18n/de/visit';
-import { visit as en } from '../i18n/en/visit';
-import { locale, translator } from '../i18n/small-page';
+import type { Catalogue } from '../i18n/files';
+import { pageTexts } from '../i18n/small-page';
+import type english from '../i18n/visit/en.json';
 
-export const t = translator(en, de);
+export const { t, language, locale } = pageTexts<keyof typeof english>(
+  import.meta.glob<Catalogue>('../i18n/visit/*.json', { import: 'default', eager: true }),
+);
 
 export function dayOf(moment: string): string {
   return new Date(moment).toLocaleDateString(locale, { dateStyle: 'long' });

@@ -164,7 +164,7 @@ mod tests {
     use crate::ledger::summary::Summary;
 
     /// The warnings of a household whose status has these fields, and whose laptop has those.
-    fn warnings(fields: &Value, of_laptop: &Value, language: &str) -> Vec<Warning> {
+    fn warnings(fields: &Value, of_laptop: &Value, words: &Words) -> Vec<Warning> {
         let with = |mut all: Value, more: &Value| {
             all.as_object_mut()
                 .unwrap()
@@ -182,7 +182,7 @@ mod tests {
         });
         let mut status: LedgerStatus = serde_json::from_value(with(status, fields)).unwrap();
         status.summary = Summary::of(&status);
-        of(&status, &Words::new([language]))
+        of(&status, words)
     }
 
     fn backup(address: &str, trouble: Option<&str>, is_for_days: bool) -> Value {
@@ -260,13 +260,18 @@ mod tests {
         ];
         for (fields, of_laptop, expected) in cases {
             let titles = Vec::from_iter(
-                warnings(&fields, &of_laptop, "en")
+                warnings(&fields, &of_laptop, &Words::new(["en"]))
                     .into_iter()
                     .map(|one| one.title),
             );
             assert_eq!(titles.join(" | "), expected);
+            for warning in warnings(&fields, &of_laptop, &Words::pseudo()) {
+                let text = format!("{} {}", warning.title, warning.body).replace("Laptop", "");
+                let has_english = text.contains(|letter: char| letter.is_ascii_alphabetic());
+                assert!(text.contains('ж') && !has_english, "{text}");
+            }
             for (language, _) in crate::words::LANGUAGES {
-                let all = warnings(&fields, &of_laptop, language);
+                let all = warnings(&fields, &of_laptop, &Words::new([*language]));
                 assert!(
                     all.iter()
                         .all(|one| !one.title.is_empty() && !one.body.is_empty()),
@@ -282,7 +287,7 @@ mod tests {
             let damage =
                 json!({ "damage": { "files": files, "folder": "Photos", "many": files >= 10 } });
             Vec::from_iter(
-                warnings(&damage, &json!({}), "en")
+                warnings(&damage, &json!({}), &Words::new(["en"]))
                     .into_iter()
                     .map(|one| one.key),
             )

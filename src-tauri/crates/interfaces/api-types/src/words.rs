@@ -1,54 +1,42 @@
 //! The app's texts for the programs that show them without the page: the tray, notifications and `kinfolio status`.
 //!
-//! They come from the JSON files in `ui/src/i18n` that the page uses too, so each text is written once.
+//! They come from the files in `ui/src/i18n/desktop`, which the page uses too, so each text is written once.
 
 use serde_json::{Map, Value};
 
 use crate::ledger::summary::{Advice, Sentence, Summary};
 
-macro_rules! files_of {
-    ($language:literal) => {
-        (
-            $language,
-            [
-                files_of!($language, "status-line"),
-                files_of!($language, "advice"),
-                files_of!($language, "desktop"),
-            ],
-        )
-    };
-    ($language:literal, $name:literal) => {
-        include_str!(concat!(
-            "../../../../../ui/src/i18n/",
-            $language,
-            "/",
-            $name,
-            ".json"
-        ))
-    };
-}
-
-/// The first is used for all languages that the app lacks.
-pub(crate) const LANGUAGES: [(&str, [&str; 3]); 2] = [files_of!("en"), files_of!("de")];
+/// The code and the JSON of each language. `build.rs` lists the files.
+pub(crate) const LANGUAGES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/languages.rs"));
 
 /// The texts of one language.
 #[derive(Debug)]
 pub struct Words(Map<String, Value>);
 
 impl Words {
-    /// The texts of the first of these languages that the app has, such as `de-AT`.
+    /// The texts of the first of these languages that the app has, such as `de-AT`, or else those in English.
     pub fn new<'a>(wanted: impl IntoIterator<Item = &'a str>) -> Self {
+        Self::choose(LANGUAGES, wanted)
+    }
+
+    /// A generated language for tests: English with `ж` for each letter. A Latin letter in a text that is made from
+    /// these words is built into the code, or comes from a name.
+    pub fn pseudo() -> Self {
+        let mut texts = Value::Object(Self::new(["en"]).0);
+        replace_letters(&mut texts);
+        Self::choose(&[("uk", texts.to_string().as_str())], ["uk-UA"])
+    }
+
+    fn choose<'a>(languages: &[(&str, &str)], wanted: impl IntoIterator<Item = &'a str>) -> Self {
         let find = |tag: &str| {
             let language = tag.split(['-', '_']).next()?;
-            LANGUAGES
+            languages
                 .iter()
                 .find(|(known, _)| known.eq_ignore_ascii_case(language))
         };
-        let (_, files) = wanted.into_iter().find_map(find).unwrap_or(&LANGUAGES[0]);
-        let texts = files
-            .iter()
-            .flat_map(|file| serde_json::from_str::<Map<_, _>>(file).unwrap_or_default());
-        Self(texts.collect())
+        let chosen = wanted.into_iter().find_map(find).or_else(|| find("en"));
+        let texts = chosen.and_then(|(_, json)| serde_json::from_str(json).ok());
+        Self(texts.unwrap_or_default())
     }
 
     /// A text without values.
@@ -134,6 +122,26 @@ impl Words {
     }
 }
 
+/// Replaces the letters of all texts in `value`, except those of placeholders.
+fn replace_letters(value: &mut Value) {
+    match value {
+        Value::Object(texts) => texts.values_mut().for_each(replace_letters),
+        Value::String(text) => {
+            let mut is_placeholder = false;
+            let replace = |character: char| {
+                is_placeholder = character == '{' || (is_placeholder && character != '}');
+                if character.is_ascii_alphabetic() && !is_placeholder {
+                    'ж'
+                } else {
+                    character
+                }
+            };
+            *text = text.chars().map(replace).collect();
+        }
+        _ => {}
+    }
+}
+
 fn key(area: &str, id: impl serde::Serialize) -> String {
     let id = serde_json::to_value(id).unwrap_or_default();
     format!("{area}.{}", id.as_str().unwrap_or_default())
@@ -154,12 +162,16 @@ mod tests {
             ..Summary::default()
         };
         assert_eq!(
-            Words::new(["fr"]).status_line(&summary),
+            Words::new(["xx"]).status_line(&summary),
             "1,200 photos and 1 other file are only on {count} · Saving changes…"
         );
         assert_eq!(
-            Words::new(["fr", "de-AT"]).status_line(&summary),
+            Words::new(["xx", "de-AT"]).status_line(&summary),
             "1.200 Fotos und 1 andere Datei sind nur auf {count} · Änderungen werden gespeichert …"
+        );
+        assert_eq!(
+            Words::pseudo().status_line(&summary),
+            "1,200 жжжжжж жжж 1 жжжжж жжжж жжж жжжж жж {count} · жжжжжж жжжжжжж…"
         );
     }
 }

@@ -26,10 +26,7 @@ pub struct Sentence {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "snake_case")]
-#[expect(
-    missing_docs,
-    reason = "`status-line.json` of the UI has the text of each"
-)]
+#[expect(missing_docs, reason = "`ui/src/i18n/desktop` has the text of each")]
 pub enum SentenceId {
     // The first sentence is one of these, unless the library has no photos.
     Empty,
@@ -140,7 +137,7 @@ pub struct Advice {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "snake_case")]
-#[expect(missing_docs, reason = "`advice.json` of the UI has the text of each")]
+#[expect(missing_docs, reason = "`ui/src/i18n/desktop` has the text of each")]
 pub enum AdviceId {
     Lost,
     Update,
