@@ -20,7 +20,13 @@ pub fn pages() -> Vec<(PathBuf, String)> {
         .flat_map(|folder| fs::read_dir(root().join(folder)).expect("listed"))
         .map(|entry| entry.expect("read").path())
         .filter(|path| path.is_file());
-    let top = ["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "SECURITY.md"].map(|name| root().join(name));
+    let top = [
+        "README.md",
+        "ARCHITECTURE.md",
+        "CONTRIBUTING.md",
+        "SECURITY.md",
+    ]
+    .map(|name| root().join(name));
     let read = |path: PathBuf| {
         let text = fs::read_to_string(&path).expect("a text");
         (path, text)

@@ -56,6 +56,13 @@ const UNIVERSAL = [
   'ODbL 1.0',
   'Deutsch',
   'English',
+  '(Esc)',
+  'UTC',
+  'ISO',
+  ' mm',
+  'JPEG',
+  // The name of a tag in the sample photo's EXIF.
+  'Make',
 ];
 
 function latinWords(text: string): string[] {

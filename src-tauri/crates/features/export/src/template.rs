@@ -134,7 +134,7 @@ impl Template {
                 match piece {
                     Piece::Text(text) => name.push_str(text),
                     Piece::Placeholder(placeholder) => {
-                        name.push_str(&placeholder_value(placeholder, photo, album))
+                        name.push_str(&placeholder_value(placeholder, photo, album));
                     }
                 }
             }

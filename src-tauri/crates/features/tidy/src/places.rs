@@ -95,7 +95,7 @@ fn positions_from_tracks(
     for track in tracks {
         let local = track.as_local_time(shots, &whereabouts.fixes);
         let track = local.as_ref().unwrap_or(track);
-        for shot in during(shots, track.reach()) {
+        for shot in during(shots, track.possible_wall_ms()) {
             let corrected = whereabouts.corrected_time(shot);
             let unix_ms = corrected.map_or_else(|| track.instant_of(shot), WallTime::unix_ms);
             let is_elsewhere = is_in_other_zone(shot, track.offset_at(unix_ms));

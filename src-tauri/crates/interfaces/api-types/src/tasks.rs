@@ -159,7 +159,7 @@ impl BucketBody {
     /// Whether it is a cloud, and no folder.
     pub fn is_cloud(&self) -> bool {
         let scheme = self
-            .backup
+            .bucket
             .as_deref()
             .and_then(|address| address.split_once("://"));
         scheme.is_some_and(|(scheme, _)| scheme != "file")

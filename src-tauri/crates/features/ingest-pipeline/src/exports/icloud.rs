@@ -104,7 +104,7 @@ pub(super) fn read(files: &dyn Files, paths: &BTreeSet<PathBuf>, budget: &Budget
                 by_folder.entry(folder(list)).or_default().is_in_doubt = true;
             }
             ListKind::Notes(advice) => {
-                drop(infos.insert(list.to_owned(), ExportInfo::of_notes(advice)))
+                infos.insert(list.to_owned(), ExportInfo::of_notes(advice));
             }
             ListKind::Other => {}
         }

@@ -124,7 +124,7 @@ impl Scan<'_> {
                         found = left_out(path, messages::DELETED_THERE);
                     }
                     Some(entry) => {
-                        doubt::set_entry(describing_files.get_or_insert_default(), entry)
+                        doubt::set_entry(describing_files.get_or_insert_default(), entry);
                     }
                     None if libraries.is_in_doubt(path) => {
                         doubt::hide(describing_files.get_or_insert_default());

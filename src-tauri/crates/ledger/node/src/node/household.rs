@@ -112,7 +112,7 @@ impl Node {
         };
         let sent = self.requests.send(request).await;
         // If the node is closed, no device is told.
-        drop(said);
+        drop(sent);
     }
 
     /// Sets after how long a silent voter stops counting towards the quorum. The time counts only while this device is
