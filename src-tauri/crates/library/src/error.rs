@@ -63,7 +63,7 @@ pub enum HouseholdError {
     },
     /// The member is a backup, not a device.
     #[error("“{name}” is the household's backup: you can only change its vote or remove it")]
-    BucketRole {
+    BackupRole {
         /// Its name.
         name: String,
     },
@@ -106,7 +106,7 @@ impl FeatureError for HouseholdError {
             Self::LastVoter { .. } => Code::Conflict("last_voter"),
             Self::BackupVotes => Code::Conflict("bucket_votes"),
             Self::VotersAway { .. } => Code::Conflict("voters_away"),
-            Self::BucketRole { .. } => Code::Conflict("bucket_role"),
+            Self::BackupRole { .. } => Code::Conflict("bucket_role"),
             Self::NameTaken { .. } => Code::Conflict("name_taken"),
             Self::MembersChange => Code::Conflict("members_change"),
             Self::BadEntry { .. } => Code::BadInput("bad_entry"),

@@ -269,7 +269,7 @@ pub async fn set_role(library: &Library, device: DeviceId, role: Role) -> Result
         let member = member(status, device)?;
         if [member.role, role].contains(&Role::Bucket) {
             let name = member.name.clone();
-            return Err(HouseholdError::BucketRole { name }.into());
+            return Err(HouseholdError::BackupRole { name }.into());
         }
         if role == Role::Observer {
             require_quorum_without(status, member)?;

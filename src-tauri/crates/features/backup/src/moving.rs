@@ -79,7 +79,7 @@ impl Worker<Backup> for Moving {
     const ASKS_POWER_ITSELF: bool = true;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Backup> = Errors::Log("cannot copy originals from an earlier backup");
-    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::BackupDisk];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalog, Trigger::BackupDisk];
     const COLLECT: Duration = Duration::from_secs(2);
     const PAUSES: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(30));
 

@@ -65,7 +65,7 @@ impl Worker<Backup> for Purging {
     const WORK: power::Work = power::Work::Essential;
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.connection().report_round(Work::Purge, error));
-    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalog, Trigger::Household];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         let Some(address) = backup.connection().name() else {

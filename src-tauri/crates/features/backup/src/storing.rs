@@ -98,7 +98,7 @@ impl Worker<Backup> for Storing {
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.connection().report_round(Work::Originals, error));
     const TRIGGERS: &'static [Trigger] = &[
-        Trigger::Catalogue,
+        Trigger::Catalog,
         Trigger::BackupDisk,
         Trigger::Household,
         Trigger::InPlace,

@@ -212,7 +212,7 @@ struct UpdatingFolders;
 impl Worker<Exporter> for UpdatingFolders {
     const WORK: Work = Work::Transfer;
     const ERRORS: Errors<Exporter> = Errors::Log("no folder is kept up to date");
-    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalog];
     const COLLECT: Duration = Duration::from_secs(2);
 
     fn own_changes(exporter: &Exporter) -> Option<watch::Receiver<()>> {

@@ -43,7 +43,7 @@ impl Worker<Ingest> for ReadingContents {
     const WORK: Work = Work::Essential;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Ingest> = Errors::Log("the pictures of earlier photos are not hashed yet");
-    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalog, Trigger::Household];
     const COLLECT: Duration = Duration::from_secs(1);
 
     async fn round(&mut self, ingest: &Ingest) -> Result<Next> {

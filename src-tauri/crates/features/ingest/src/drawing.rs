@@ -190,7 +190,7 @@ pub(crate) struct DrawingLeftovers {
 impl Worker<Ingest> for DrawingLeftovers {
     const WORK: Work = Work::Essential;
     const ERRORS: Errors<Ingest> = Errors::Log("some previews are not drawn yet");
-    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalog, Trigger::Household];
     const COLLECT: Duration = Duration::from_millis(200);
 
     fn own_changes(ingest: &Ingest) -> Option<watch::Receiver<()>> {

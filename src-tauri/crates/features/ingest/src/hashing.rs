@@ -41,7 +41,7 @@ impl Worker<Ingest> for Hashing {
     const WORK: Work = Work::Essential;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Ingest> = Errors::Log("the SHA-1 of photos is not recorded yet");
-    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalog, Trigger::Household];
     const COLLECT: Duration = Duration::from_secs(2);
 
     async fn round(&mut self, ingest: &Ingest) -> Result<Next> {

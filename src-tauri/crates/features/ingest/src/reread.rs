@@ -58,7 +58,7 @@ impl Worker<Ingest> for Rereading {
     const WORK: Work = Work::Optional;
     const ERRORS: Errors<Ingest> =
         Errors::Log("photos of an earlier version are not read again yet");
-    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalog, Trigger::Household];
     const COLLECT: Duration = Duration::from_secs(2);
     const DELAY: Duration = Duration::from_secs(5);
 

@@ -59,7 +59,7 @@ impl Worker<Ingest> for KeepingCopies {
     const IS_BULK: bool = true;
     const ERRORS: Errors<Ingest> =
         Errors::Log("cannot keep temporary copies of new files in place");
-    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::InPlace];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalog, Trigger::InPlace];
     const COLLECT: Duration = Duration::from_millis(200);
 
     async fn round(&mut self, ingest: &Ingest) -> Result<Next> {

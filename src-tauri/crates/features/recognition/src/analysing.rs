@@ -60,8 +60,7 @@ impl Worker<Recognizer> for Analysing {
     const WORK: Work = Work::Optional;
     const ASKS_POWER_ITSELF: bool = true;
     const ERRORS: Errors<Recognizer> = Errors::Log("photos are not analysed at the moment");
-    const TRIGGERS: &'static [Trigger] =
-        &[Trigger::Catalogue, Trigger::Household, Trigger::InPlace];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalog, Trigger::Household, Trigger::InPlace];
     const COLLECT: Duration = Duration::from_millis(300);
     /// After a start, the app gets this time to show the first photos.
     const DELAY: Duration = Duration::from_secs(2);

@@ -146,7 +146,7 @@ impl Worker<Replication> for Downloads {
     const IS_BULK: bool = true;
     const ERRORS: Errors<Replication> = Errors::Log("cannot download what other devices added");
     const TRIGGERS: &'static [Trigger] = &[
-        Trigger::Catalogue,
+        Trigger::Catalog,
         Trigger::Household,
         Trigger::BackupDisk,
         Trigger::FolderInPlace,

@@ -81,7 +81,7 @@ impl Worker<Replication> for KeptOriginals {
     const ERRORS: Errors<Replication> = Errors::Log("cannot update which originals are kept here");
     // A backup disk that was just connected may hold originals that can be deleted here.
     const TRIGGERS: &'static [Trigger] =
-        &[Trigger::Catalogue, Trigger::Household, Trigger::BackupDisk];
+        &[Trigger::Catalog, Trigger::Household, Trigger::BackupDisk];
 
     async fn round(&mut self, replication: &Replication) -> Result<Next> {
         let placement = placement(replication);

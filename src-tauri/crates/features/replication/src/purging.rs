@@ -40,7 +40,7 @@ pub(crate) struct Purging {
 impl Worker<Replication> for Purging {
     const WORK: Work = Work::Essential;
     const ERRORS: Errors<Replication> = Errors::Log("cannot delete purged originals yet");
-    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalog, Trigger::Household];
 
     async fn round(&mut self, replication: &Replication) -> Result<Next> {
         let scanned_height = self.scanned_height;

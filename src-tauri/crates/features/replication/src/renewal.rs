@@ -29,7 +29,7 @@ impl Worker<Replication> for RenewingPreviews {
     const WORK: Work = Work::Optional;
     const IS_BULK: bool = true;
     const ERRORS: Errors<Replication> = Errors::Log("previews are not renewed yet");
-    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalog];
     /// There is no hurry, because new photos normally get their previews from the import or from `downloads.rs`.
     const COLLECT: Duration = Duration::from_secs(60);
     const DELAY: Duration = Duration::from_secs(15);

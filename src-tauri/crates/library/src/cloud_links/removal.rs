@@ -210,7 +210,7 @@ impl Worker<Library> for RemovingLinkFiles {
     const WORK: Work = Work::Essential;
     const ERRORS: Errors<Library> =
         Errors::Log("the files of a link are not deleted yet, and that will be tried again");
-    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalog, Trigger::Household];
     const COLLECT: Duration = Duration::from_millis(200);
 
     async fn round(&mut self, library: &Library) -> Result<Next> {

@@ -154,7 +154,7 @@ impl Worker<Library> for ReleasingPurges {
     const WORK: Work = Work::Essential;
     const ERRORS: Errors<Library> =
         Errors::Log("cannot carry out the purges that wait for an older device");
-    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalog, Trigger::Household];
     const COLLECT: Duration = Duration::from_secs(1);
 
     async fn round(&mut self, library: &Library) -> Result<Next> {

@@ -40,7 +40,7 @@ pub(crate) struct Converting {
 impl Worker<Library> for Converting {
     const WORK: Work = Work::Optional;
     const ERRORS: Errors<Library> = Errors::Log("videos are not converted for browsers yet");
-    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalog];
     /// An import should not have to share the processor.
     const COLLECT: Duration = Duration::from_secs(30);
     const DELAY: Duration = Duration::from_secs(60);

@@ -336,7 +336,7 @@ impl Worker for Counting {
     const WORK: Work = Work::Essential;
     const ERRORS: Errors = Errors::Log("cannot count the originals");
     const TRIGGERS: &'static [Trigger] = &[
-        Trigger::Catalogue,
+        Trigger::Catalog,
         Trigger::BackupDisk,
         Trigger::Household,
         Trigger::FolderInPlace,

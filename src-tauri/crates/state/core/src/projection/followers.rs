@@ -107,7 +107,7 @@ pub(crate) struct IndexFollower {
 impl Worker for IndexFollower {
     const WORK: Work = Work::Essential;
     const ERRORS: Errors = Errors::Log("cannot update the search index from the catalogue");
-    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalog];
     /// Searches lag behind the catalogue by at most this time plus one commit of the index.
     const COLLECT: Duration = Duration::from_millis(150);
     const PAUSES: (Duration, Duration) = RETRY_PAUSES;

@@ -129,7 +129,7 @@ pub enum Trigger {
     /// The ledger has other pending edits.
     Pending,
     /// The library shows something new.
-    Catalogue,
+    Catalog,
     /// A device came, went or changed.
     Household,
     /// Another backup disk is connected, or something on it must be checked.
@@ -150,7 +150,7 @@ impl Trigger {
             Self::Settings => watched(core.projection().watch_settings(), Some(self)),
             Self::Ledger => watched(core.node().watch(), Some(self)),
             Self::Pending => watched(core.node().watch_pending(), Some(self)),
-            Self::Catalogue => watched(core.projection().watch_shown(), Some(self)),
+            Self::Catalog => watched(core.projection().watch_shown(), Some(self)),
             Self::Household => watched(core.node().watch_household(), Some(self)),
             Self::BackupDisk => watched(core.copies().known_backup.disk_changes(), Some(self)),
             Self::SuspectCopy => watched(core.copies().suspects.watch(), Some(self)),
@@ -360,7 +360,7 @@ async fn run_rounds(core: &Core, schedule: &Schedule, worker: &mut dyn AnyWorker
         };
         if let Some(change) = woken_by {
             activity::note_change();
-            if change != Some(Trigger::Catalogue) {
+            if change != Some(Trigger::Catalog) {
                 // What failed before may work now. The catalogue changes too often to be such a sign.
                 pause = Duration::ZERO;
             }

@@ -124,7 +124,7 @@ pub struct Releasing {
 impl Worker for Releasing {
     const WORK: Work = Work::Essential;
     const ERRORS: Errors = Errors::Log("cannot apply the changes that have waited for a link");
-    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalogue, Trigger::Household];
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalog, Trigger::Household];
     const COLLECT: Duration = Duration::from_secs(1);
 
     async fn round(&mut self, core: &Core) -> Result<Next> {
