@@ -182,9 +182,9 @@ impl BackupKeys {
 
     /// The header and the cipher for a new object, with the newest key.
     ///
-    /// The nonce is random, even for an object that is named after its content. A large upload begins before its hash is
-    /// checked, so the provider may get a damaged file first and the intact one later. With one nonce for both, it could
-    /// read the intact bytes wherever the damaged file has zeros.
+    /// The nonce is random, even for an object that is named after its content. A large upload begins before its hash
+    /// is checked, so the provider may get a damaged file first and the intact one later. With one nonce for both, it
+    /// could read the intact bytes wherever the damaged file has zeros.
     pub(crate) fn begin(&self, real_name: &Path) -> (Bytes, Cipher) {
         let nonce: &[u8; NONCE_BYTES] = &random();
         let mut header = BytesMut::with_capacity(HEADER_BYTES as usize);

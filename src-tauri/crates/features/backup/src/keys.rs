@@ -69,7 +69,8 @@ impl Keys {
         }
     }
 
-    /// The current keys. The shared [`BackupKeys`] is updated in place, so stores that are open already get a new key too.
+    /// The current keys. The shared [`BackupKeys`] is updated in place, so stores that are open already get a new key
+    /// too.
     pub(crate) fn seal(&self) -> Result<Arc<BackupKeys>> {
         let mut cached = self.cached.lock();
         let replacement = self.node.key_replacement();

@@ -11,7 +11,8 @@
 //!   that describe a photo (XMP sidecars, Google Takeout's JSON) are read with it and count as left out, as do system
 //!   files such as `Thumbs.db`. Sidecars without a photo are imported like any file.
 //!
-//! The pipeline does not know the library's photos. It asks its caller through [`Duplicates`] and [`EarlierTakeoutParts`].
+//! The pipeline does not know the library's photos. It asks its caller through [`Duplicates`] and
+//! [`EarlierTakeoutParts`].
 
 pub(crate) mod archives;
 mod doubt;

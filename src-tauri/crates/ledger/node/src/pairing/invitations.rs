@@ -233,8 +233,9 @@ impl Invitations {
         }
     }
 
-    /// Must be called before the change that adds `newcomer` is written. Fails if the invitation was withdrawn since the
-    /// user confirmed the device. Both happen under one lock, so a withdrawal that succeeds always keeps the device out.
+    /// Must be called before the change that adds `newcomer` is written. Fails if the invitation was withdrawn since
+    /// the user confirmed the device. Both happen under one lock, so a withdrawal that succeeds always keeps the device
+    /// out.
     pub(super) fn begin_writing(
         &self,
         id: InvitationId,
