@@ -211,9 +211,7 @@ impl<T: Types> Synod<T> {
             return;
         };
         if height < self.height || (height == self.height && !self.open) {
-            // Of three votes, the last one always arrives after the decision. The device that decided has told all
-            // voters, so an answer would add a message to every block. A voter that missed it learns from the next tip.
-            if !matches!(message, Message::Decided { .. } | Message::Accepted { .. }) {
+            if !matches!(message, Message::Decided { .. }) {
                 out.push(Output::Behind {
                     device: from,
                     height,

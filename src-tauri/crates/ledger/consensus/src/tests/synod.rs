@@ -96,31 +96,6 @@ fn an_edit_that_is_gone_when_the_block_is_due_can_come_back() {
 }
 
 #[test]
-fn a_vote_after_the_decision_gets_no_answer_but_a_late_bid_does() {
-    let mut proposing = synod(proposer(0, 1));
-    proposing.bid(Some(block(7, None)), &mut Vec::new());
-    synced(&mut proposing);
-    let vote = Message::Accepted {
-        height: 1,
-        ballot: ballot(0, proposer(0, 1)),
-        hash: Numbers::hash_of(&block(7, None)),
-    };
-    let decision = receive(&mut proposing, 1, vote.clone());
-    assert_eq!(receivers(&decision), BTreeSet::from([1, 2]));
-    assert_eq!(receive(&mut proposing, 2, vote), []);
-
-    let bid = Message::Prepare {
-        height: 1,
-        ballot: ballot(1, proposer(2, 1)),
-    };
-    let behind = Output::Behind {
-        device: 2,
-        height: 1,
-    };
-    assert_eq!(receive(&mut proposing, 2, bid), [behind]);
-}
-
-#[test]
 fn a_restarted_owner_does_not_use_round_0_again() {
     let mut out = Vec::new();
     synod(proposer(0, 2)).bid(Some(block(7, None)), &mut out);
