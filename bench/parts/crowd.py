@@ -1,7 +1,7 @@
 """A library whose photos are all from one month: its pages, and one tag on all of them, which is then undone.
 
 Meanwhile a second client browses, searches and reads the progress. Version 0.4 takes turns with this one, each with a
-library of its own. Later rounds reuse the space that the first one has left in the catalogue.
+library of its own. Each round adds to the history of that library, and the next start compacts its catalogue.
 """
 
 import random
