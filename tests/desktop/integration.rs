@@ -337,7 +337,7 @@ fn made(desktop: &Desktop) -> Result<PathBuf, Failure> {
     Ok(library)
 }
 
-/// So many generated photos, all in one folder.
+/// This many generated photos, all in one folder.
 fn sample(desktop: &Desktop, count: usize) -> Result<Vec<PathBuf>, Failure> {
     let folder = desktop.folder("photos");
     run(desktop

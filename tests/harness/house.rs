@@ -145,25 +145,25 @@ pub fn switch_off(device: Node) {
     assert!(device.terminate().success(), "the device ends badly");
 }
 
-/// So many seconds.
+/// This many seconds.
 #[must_use]
 pub const fn seconds(count: u64) -> Duration {
     Duration::from_secs(count)
 }
 
-/// So many minutes.
+/// This many minutes.
 #[must_use]
 pub const fn minutes(count: u64) -> Duration {
     Duration::from_mins(count)
 }
 
-/// So many hours.
+/// This many hours.
 #[must_use]
 pub const fn hours(count: u64) -> Duration {
     Duration::from_hours(count)
 }
 
-/// So many days.
+/// This many days.
 #[must_use]
 pub const fn days(count: u64) -> Duration {
     Duration::from_hours(count * 24)

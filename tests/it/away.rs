@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 /// Edits that wait for their answer at one time: alone each waits a second for the others.
 const AT_ONCE: usize = 200;
 
-/// So many edits by each side, `KINFOLIO_EDITS` of them; every photo's caption is one.
+/// This many edits by each side, `KINFOLIO_EDITS` of them; every photo's caption is one.
 fn edits() -> usize {
     let told = std::env::var("KINFOLIO_EDITS").ok();
     told.and_then(|text| text.parse().ok())

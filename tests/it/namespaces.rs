@@ -19,7 +19,7 @@ struct Machines {
 }
 
 impl Machines {
-    /// So many devices, all of which serve and vote; nothing, where network namespaces are
+    /// This many devices, all of which serve and vote; nothing, where network namespaces are
     /// forbidden.
     fn found(count: u8) -> Option<Self> {
         let switch = Switch::with(count)?;

@@ -23,7 +23,7 @@ pub struct Amount {
 pub struct Left(Arc<AtomicU64>);
 
 impl Left {
-    /// So many.
+    /// This many.
     #[must_use]
     pub fn new(entries: u64) -> Self {
         Self(Arc::new(AtomicU64::new(entries)))
@@ -64,7 +64,7 @@ impl Prng {
     }
 }
 
-/// So many percent of `sorted` took at most this long, in milliseconds.
+/// This many percent of `sorted` took at most this long, in milliseconds.
 #[must_use]
 pub fn percentile_ms(sorted: &[Duration], percent: f64) -> f64 {
     let last = sorted.len().saturating_sub(1);

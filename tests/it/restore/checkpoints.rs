@@ -18,7 +18,7 @@ use super::{
 
 const PHOTOS: u32 = 4;
 
-/// So many edits make a checkpoint due.
+/// This many edits make a checkpoint due.
 const EDITS: u64 = 20_000;
 
 /// A household with photos and many edits besides, which has stored a checkpoint and then edited once

@@ -25,7 +25,7 @@ const WEST_AMERICA: &str = "PST8PDT,M3.2.0,M11.1.0";
 const EAST_AUSTRALIA: &str = "AEST-10AEDT,M10.1.0,M4.1.0/3";
 const NEW_ZEALAND: &str = "NZST-12NZDT,M9.5.0,M4.1.0/3";
 
-/// So many of the first towns are those in which families live.
+/// This many of the first towns are those in which families live.
 pub const HOMES: usize = 12;
 
 pub static TOWNS: &[Town] = &[

@@ -231,6 +231,7 @@ pub async fn remove_all(access: &Access, prefix: &str) -> Result<()> {
 /// Records a new random `secrets_version` in the ledger, which makes the other devices fetch the secrets.
 async fn announce(access: &Access) -> Result<()> {
     // Devices that join later fetch all secrets anyway.
+    // `belongs` is false on a restored device, which is no member before its first edit.
     if !access.belongs() || access.node().status().members.len() < 2 {
         return Ok(());
     }

@@ -92,7 +92,7 @@ pub struct Fork {
 }
 
 impl Fork {
-    /// Replaces a lost entry, so that the numbers have no gap. The placeholder belongs to no household.
+    /// A dummy entry that replaces a lost entry, so that no number is missing. The placeholder belongs to no household.
     pub fn placeholder() -> Self {
         Self {
             household: HouseholdId([0; 32]),
@@ -110,7 +110,8 @@ impl Fork {
 }
 
 impl Entry {
-    /// Replaces a lost entry, so that the numbers have no gap. The placeholder means nothing to any version.
+    /// A dummy entry that replaces a lost entry, so that no number is missing. The placeholder means nothing to any
+    /// version.
     pub fn placeholder() -> Self {
         Self {
             household: String::new(),

@@ -13,7 +13,8 @@ use kinfolio_node::{Block, Excerpt, ExcerptError, Height, HouseholdId};
 
 use crate::{BranchRange, messages, store_error};
 
-/// The distances at which [`next_existing`] looks behind a missing segment, to tell a gap from the end of the branch.
+/// The distances at which [`next_existing`] looks behind a missing segment, to tell a gap (lost segments) from the end
+/// of the branch.
 const PROBE_DISTANCES: [u64; 8] = [1, 2, 3, 4, 16, 64, 256, 1024];
 
 /// Why the ledger in a backup cannot be used.

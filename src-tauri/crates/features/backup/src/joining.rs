@@ -256,6 +256,7 @@ async fn is_left_out(
     others: &OtherBranches,
     own: &[BranchRange],
 ) -> Result<bool> {
+    // `belongs` is false on a restored device, which is no member before its first edit.
     if !backup.belongs() {
         return Ok(false);
     }

@@ -335,7 +335,8 @@ async fn store_ranges(
             },
         };
         // Without conditional writes, a longer segment with the previous number may have arrived since that number was
-        // read. So the previous number is read once more before this counts as a gap.
+        // read. So the previous number is read once more before this counts as a gap (blocks that are missing between
+        // two segments).
         let first_height = theirs.blocks().first().map(|first| first.height());
         let is_gap = first_height > Some(position.next)
             && position.number > 0

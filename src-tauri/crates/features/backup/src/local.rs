@@ -36,7 +36,8 @@ pub(crate) struct LocalFile {
 pub(crate) struct Local {
     /// Where the backup was last found. `None` for a cloud, and after another backup was chosen on this device.
     pub(crate) folder: Option<FoundFolder>,
-    /// The addresses at which this device has seen a marker or left a placeholder. An empty folder there is refused.
+    /// The addresses at which this device has seen a marker or left a placeholder (the empty file that identifies a
+    /// newly chosen folder). An empty folder there is refused.
     pub(crate) claimed: BTreeSet<String>,
     /// The keys of the waiting work and held changes about which nobody wants to be asked again.
     pub(crate) dismissed: BTreeSet<String>,
@@ -104,7 +105,8 @@ pub(crate) fn folder_of(url: &str) -> Option<PathBuf> {
     Some(url.parse::<Address>().ok()?.folder()?.to_owned())
 }
 
-/// Whether `folder` is on the file system of the originals. If that is unknown, the less safe answer true is given.
+/// Whether `folder` is on the file system of the originals. If that is unknown, the answer is true, so that the backup
+/// is not taken for a copy on a second disk.
 fn is_on_originals_disk(folder: &Path, root: &Path) -> bool {
     is_same_file_system(folder, &root.join("blobs")).unwrap_or(true)
 }
@@ -139,8 +141,8 @@ impl LocalFile {
         }
     }
 
-    /// Whether a disk is connected where the backup's folder belongs, with or without that folder. An empty mount point
-    /// belongs to the disk above it, so the disk must be mounted where the backup's was. It blocks.
+    /// Whether a disk is connected where the backup's folder should be, with or without that folder. An empty mount
+    /// point belongs to the disk above it, so the disk must be mounted where the backup's was. It blocks.
     pub(crate) fn is_on_connected_disk(&self, address: &str, root: &Path) -> bool {
         let Some(folder) = folder_of(address) else {
             return false;

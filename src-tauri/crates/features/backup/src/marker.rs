@@ -8,7 +8,7 @@
 //! - It has this household's marker.
 //! - It has this household's ledger, and has lost its marker.
 //! - Nothing was stored at its address yet. If a device has claimed the address, the folder must also have the
-//!   placeholder from when it was chosen. Such a folder becomes a new backup.
+//!   *placeholder*, an empty file that was left there when the folder was chosen. Such a folder becomes a new backup.
 
 mod naming;
 

@@ -25,7 +25,7 @@ use crate::{Backup, pace};
 /// How long other devices have after the start to become reachable, before the backup is asked.
 const START_DELAY: Duration = Duration::from_secs(2);
 
-/// So many blocks are handed to the node together. Its thread has other work to do in between.
+/// This many blocks are handed to the node together. Its thread has other work to do in between.
 const BLOCKS_AT_ONCE: usize = 256;
 
 /// The segment at which the next download starts.

@@ -37,7 +37,7 @@ use crate::original_check::original_id;
 use crate::work::Work;
 use crate::{Backup, bundles, joining, pace, storing};
 
-/// So many originals are deleted in parallel.
+/// This many originals are deleted in parallel.
 const DELETIONS_AT_ONCE: usize = 8;
 
 /// The first pause while a batch has to wait, for example for a majority or for another device's claim.

@@ -3,7 +3,8 @@
 //!
 //! - `ledger` downloads the blocks of the newest branch, and checks each block.
 //! - `catalog` builds the catalogue at the same time, from a checkpoint if there is one.
-//! - `salvage` adds everything else: pending edits, other branches, and what lies behind a gap.
+//! - `salvage` adds everything else: pending edits, other branches, and the blocks after a *gap*, which is a part of
+//!   the ledger that is missing or damaged in the backup.
 //!
 //! The folder becomes a library only at the very end, so an interrupted restore can simply be repeated. The originals
 //! are downloaded after the library is opened, as on every device that lacks some, and those that somebody opens come
@@ -202,7 +203,9 @@ pub async fn restore(
     let mut entries = Entries::default();
     entries.read_new(&store, true).await?;
     let newest = newest_branch(&store, &entries.epochs, None).await?;
-    // A fork is followed only if it leads to the next epoch on the way to the newest branch.
+    // `newest.ranges` follows the epochs from the first block to the newest branch. A branch can also begin without an
+    // epoch, as after an old disk image was put back, and a `Fork` entry records that. The restore takes such a branch
+    // only if the next of those epochs continues it.
     let ranges = with_forks(&newest.ranges, &entries.forks, |fork, next| {
         next.is_some() && fork.next == next
     });
@@ -224,7 +227,8 @@ pub async fn restore(
     let last = restored_blocks
         .blocks(last, 1)
         .map_err(LibraryError::Node)?;
-    // A newly founded household has only a block from just now, which says nothing about the backup's age.
+    // If the ledger's first block is lost, `chain.ranges` is empty, and `ledger::restore` has founded a new household
+    // to hold what can be salvaged. Its only block is from just now, and says nothing about the backup's age.
     let last = last.first().filter(|_| !chain.ranges.is_empty());
     let as_of_ms = last.map(|last| last.header().timestamp_ms);
     // The open files of these blocks would keep Windows from renaming the ledger.
@@ -278,7 +282,8 @@ pub async fn restore(
 async fn open_node(root: &Path, store: &BackupStore) -> Result<Node> {
     // The household may know the folder by the path that it had on another PC, so this device's path is saved.
     if let Some(mut found) = FoundFolder::new("", store, root) {
-        // The less safe answer stands until the first opening of the backup finds out.
+        // Assume that the backup is on the library's disk, so that it is not taken for a copy on a second disk. The
+        // first opening of the backup finds out whether that is so.
         found.is_on_own_disk = true;
         LocalFile::read(root).update(|local| local.folder = Some(found))?;
     }
@@ -326,7 +331,7 @@ pub async fn originals(backup: &Backup, progress: impl Fn(u64, u64)) -> Result<O
     loop {
         let now = downloads.borrow_and_update().clone();
         if now.settled || now.trouble.is_some() {
-            // Originals that were purged behind a gap are rightly missing.
+            // An original is rightly missing if a block after a gap in the ledger has purged its photo.
             let purged = gap::purges(backup.layout().root());
             let failed = now.failed.iter().filter(|(id, _)| !purged.contains(id));
             return Ok(Originals {

@@ -47,17 +47,17 @@ use crate::{Backup, bundles, new_versions, previews};
 pub(crate) use claims::task;
 use claims::{Upload, claim, renew, unclaimed};
 
-/// So many large originals are uploaded in parallel. Each uses at most 24 MiB of memory.
+/// This many large originals are uploaded in parallel. Each uses at most 24 MiB of memory.
 const UPLOADS_AT_ONCE: u32 = 3;
 
-/// So many small originals can be uploaded instead of one large original. They mostly wait: for the answers of a cloud,
-/// or for syncs, which a disk does together if they come together.
+/// This many small originals can be uploaded instead of one large original. They mostly wait: for the answers of a
+/// cloud, or for syncs, which a disk does together if they come together.
 const SMALL_PER_LARGE: u32 = 16;
 
 /// An original is small up to this size, and large from [`SMALL_PER_LARGE`] times as much.
 const SMALL_BYTES: u64 = 64 << 10;
 
-/// So many large originals are claimed in one round. While the backup has a problem, only one original is tried.
+/// This many large originals are claimed in one round. While the backup has a problem, only one original is tried.
 const CLAIMED_AT_ONCE: u32 = 64;
 
 /// The most originals in one round, however small they are.
@@ -66,15 +66,17 @@ const SMALL_CLAIMED_AT_ONCE: usize = 512;
 /// How long a stored original may wait to be recorded together with others.
 const RECORD_EVERY: Duration = Duration::from_secs(2);
 
-/// The pause before postponed originals are tried again.
+/// The pause before the queue is checked again for postponed originals. An original is postponed while another device
+/// has claimed its upload (`storing/claims.rs`).
 const POSTPONED_PAUSE: Duration = Duration::from_secs(5);
 
 /// The worker that uploads the originals that the backup lacks.
 pub(crate) struct Storing {
     files: Arc<dyn PhotoFiles>,
     queue: UploadQueue,
-    /// The sum of all counters of originals that arrived on this device, when the skipped originals were last
-    /// rescanned.
+    /// The value of `arrivals` in `round` at the last rescan of the skipped originals. That value adds up the counters
+    /// of the ways in which an original can reach this device. Only a change matters: a skipped original may be here
+    /// now.
     arrivals: u64,
     /// The count of repaired originals in the last round.
     repaired: u64,
@@ -193,8 +195,8 @@ async fn upload_some(
     }
     let mut claimed = claim(backup, queue, free).await?;
     if let Some(token) = claimed.iter().filter_map(|original| original.token).max() {
-        // Originals that were purged before the claim must not be uploaded (see `purging`), so the queue catches up
-        // first.
+        // A claim's token is the height of the block that granted the claim. Originals that were purged before the
+        // claim must not be uploaded (see `purging`), so the catalogue and the queue first catch up to that height.
         backup.projection().wait_until_shown(token).await?;
         refresh_queue(backup, queue, &address).await?;
         claimed.retain(|original| queue.holds(original.id, original.generation));

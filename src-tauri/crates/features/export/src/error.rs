@@ -14,7 +14,8 @@ use crate::template::ParseTemplateError;
 /// Why an export failed.
 #[derive(Debug, thiserror::Error)]
 pub enum ExportError {
-    /// A folder that is kept up to date is not there, or has lost its list of files.
+    /// A folder that is kept up to date is not there, or the file in it that lists what this device has exported there
+    /// (`updated/own_files.rs`) is missing or was changed.
     #[error("{}", FOLDER_MISSING.with("path", .0.display()))]
     FolderMissing(PathBuf),
     /// A folder that is kept up to date, or a file in it, was not touched, for this reason.
@@ -42,17 +43,15 @@ pub enum ExportError {
         /// The folder.
         path: PathBuf,
     },
-    /// A video has its place, and nobody has asked to remove it.
+    /// A video contains its position, the copy must not, and the caller has not allowed rewriting videos.
     #[error(
         "this video contains its place: add --clean-videos to remove it, or export it with the place"
     )]
-    /// A video contains its position, the copy must not, and the caller has not allowed rewriting videos.
     VideoHasPlace,
-    /// Nothing can be removed from a video.
+    /// A video has to be rewritten to remove its metadata, and ffmpeg is not installed.
     #[error(
         "this video may contain its place, and ffmpeg is needed to remove it: install ffmpeg, or export the original"
     )]
-    /// A video has to be rewritten to remove its metadata, and ffmpeg is not installed.
     NoFfmpeg,
     /// ffmpeg has failed, for this reason.
     #[error(
@@ -62,17 +61,15 @@ pub enum ExportError {
     /// A picture cannot be drawn, for this reason.
     #[error("no JPEG copy of this photo can be made ({0}): export the original")]
     NotDrawn(String),
-    /// Nothing can be removed from a file of this kind.
+    /// A file is no photo or video, so Kinfolio cannot remove a place or names from it.
     #[error(
         "this file is not a photo or a video, and may contain a place or names: export the original if you need it"
     )]
-    /// A file is no photo or video, so Kinfolio cannot remove a place or names from it.
     UnknownContent,
-    /// The file system takes no file of this size.
+    /// The target's file system cannot store a file of this size.
     #[error(
         "this file is too large for the disk, as files above 4 GB are for FAT: use a disk with exFAT or NTFS"
     )]
-    /// The target's file system cannot store a file of this size.
     TooLargeForDisk,
     /// The token or link of a download was revoked or has expired while it ran.
     #[error("your access ended during the download: ask the person who shared the photos")]
@@ -90,7 +87,8 @@ pub enum ExportError {
     /// A warning: the original is animated or has several pages, and the JPEG copy has only the first.
     #[error("the copy has only the first frame or page: use the original for the others")]
     FirstFrame,
-    /// A warning: a copy for other people shows what was cropped from another file.
+    /// A warning: a copy for other people is uncropped, although another file of the same photo is cropped. For
+    /// example, the raw file beside a cropped JPEG still shows what was cut off.
     #[error(
         "this file belongs to a cropped photo, and shows all of it: delete it before you pass the folder on"
     )]
@@ -98,17 +96,15 @@ pub enum ExportError {
     /// A warning: a copy for other people is of a hidden photo.
     #[error("this photo is hidden: delete its copy if other people must not see it")]
     Hidden,
-    /// The version that is shown is lost or out of reach.
+    /// A warning: the version that is shown is lost or out of reach, so another version was exported.
     #[error(
         "another version of it was exported, because the one that is shown cannot be read: connect its disk or start its PC, and export again"
     )]
-    /// A warning: the version that is shown is lost or out of reach, so another version was exported.
     OtherVersion,
-    /// A warning: a sidecar was not written.
+    /// A warning: a sidecar was not written, because another program has written or changed the file at its path.
     #[error(
         "its XMP file was changed or is from another program, and stays: delete it to get a new one"
     )]
-    /// A warning: a sidecar was not written, because another program has written or changed the file at its path.
     SidecarLeft,
     /// A warning: a copy got this name instead of its own.
     #[error(
@@ -120,11 +116,10 @@ pub enum ExportError {
         "the disk cannot give a file this date, as FAT cannot before 1980: use another disk to sort by file time"
     )]
     TimeNotSet,
-    /// A warning: a copy still has the old values.
+    /// A warning: the EXIF of a copy could not be corrected, and still has the old date, place or caption.
     #[error(
         "the corrected date, place or caption is only in the XMP file beside it: use Share or --jpeg for other people"
     )]
-    /// A warning: the EXIF of a copy could not be corrected, and still has the old date, place or caption.
     ExifNotUpdated,
     /// The template for the paths is not valid.
     #[error("the template is not valid: {0}")]

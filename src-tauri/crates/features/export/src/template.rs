@@ -49,11 +49,10 @@ pub enum ParseTemplateError {
     /// A brace that is not closed.
     #[error("a `{{` is not closed: add the closing brace")]
     Open,
-    /// An empty part, or one that leads out of the folder.
+    /// A component of the path is empty, `.` or `..`, so the path could lead out of the folder.
     #[error(
         "a part of the path is empty, `.` or `..`: write a path relative to the export folder, such as {{yyyy}}/{{name}}"
     )]
-    /// A component of the path is empty, `.` or `..`, so the path could lead out of the folder.
     InvalidComponent,
 }
 

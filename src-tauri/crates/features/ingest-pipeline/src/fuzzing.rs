@@ -5,10 +5,9 @@ use std::path::Path;
 
 use crate::pipeline::archives::reading;
 
-/// An archive of a Takeout, a JSON file in it, or the name of a file.
-// Inline, so that only the fuzz target compiles the readers for bytes in memory.
 /// Parses arbitrary bytes as a ZIP, as a compressed tar, or else as a Takeout's JSON or file name. Panics if a path in
 /// an archive could lead out of the folder that it is unpacked into.
+// Inline, so that only the fuzz target compiles the readers for bytes in memory.
 #[inline]
 pub fn takeout(bytes: &[u8]) {
     let mut visit = |path: &Path, _, content: Option<&mut dyn Read>| {

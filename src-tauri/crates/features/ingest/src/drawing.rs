@@ -52,7 +52,7 @@ const UNREADABLE_PAUSE: Duration = Duration::from_secs(30);
 /// The undrawn photos that somebody is looking at. They are drawn before all others.
 #[derive(Default)]
 pub(crate) struct ViewedPhotos {
-    /// The photos whose placeholders were requested, the latest first.
+    /// The photos whose placeholders (the small pictures inside their files) were requested, the latest first.
     photos: Mutex<VecDeque<FileHash>>,
     /// Wakes [`DrawingLeftovers`].
     wake: watch::Sender<()>,

@@ -38,11 +38,10 @@ pub enum IngestError {
         /// The limit.
         max: usize,
     },
-    /// The file is one of an encrypted backup.
+    /// The uploaded file is part of an encrypted Kinfolio backup.
     #[error(
         "this file belongs to an encrypted backup of Kinfolio, so it was not added: restore the backup with its recovery key"
     )]
-    /// The uploaded file is part of an encrypted Kinfolio backup.
     OfBackup,
     /// The pipeline has failed.
     #[error(transparent)]

@@ -74,7 +74,7 @@ impl FileList {
             self.rest = file.ok().map(|file| Arc::new(BufWriter::new(file).into()));
         }
         let stored = (path, reason.sentence(), reason.values().collect::<Vec<_>>());
-        // After a failed write the file has a gap, so it is dropped, and `all` reports an error.
+        // After a failed write the file is incomplete, so it is dropped, and `all` reports an error.
         self.rest
             .take_if(|file| serde_json::to_writer(&mut *file.lock(), &stored).is_err());
     }

@@ -1,8 +1,8 @@
 //! Merges the details from files into photos that already exist, such as a Takeout that is imported after the phone.
 //!
-//! The result is the same as if these files had come first, except that a file only fills gaps and never replaces what
-//! a person has entered. If a parent has corrected a caption or removed a tag, importing the old sidecar again must not
-//! undo that. The receipt names a value that differs instead.
+//! The result is the same as if these files had come first, except that a file only fills *gaps* (details that the
+//! photo lacks) and never replaces what a person has entered. If a parent has corrected a caption or removed a tag,
+//! importing the old sidecar again must not undo that. The receipt names a value that differs instead.
 //!
 //! Admission collects the details in a [`MetadataMerger`], which turns them into edits. Each photo is written at most
 //! once for all that one file says. Photos with the same new details share an edit, and photos without new details are

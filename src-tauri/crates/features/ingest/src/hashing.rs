@@ -45,6 +45,7 @@ impl Worker<Ingest> for Hashing {
     const COLLECT: Duration = Duration::from_secs(2);
 
     async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
+        // `belongs` is false on a restored device, which is no member before its first edit.
         if !allows_phones(ingest) || !ingest.belongs() {
             return Ok(Next::Change);
         }

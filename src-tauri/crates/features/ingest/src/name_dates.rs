@@ -31,6 +31,7 @@ impl Worker<Ingest> for DatingByNames {
     const DELAY: Duration = Duration::from_secs(5);
 
     async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
+        // `belongs` is false on a restored device, which is no member before its first edit.
         let is_ready = ingest.belongs() && ingest.node().status().quorum;
         if !is_ready || feature_level::level(ingest)? < FeatureLevel::READ_AGAIN {
             return Ok(Next::Retry);

@@ -80,6 +80,9 @@ pub(crate) struct Served {
 ///
 /// The request travels as a request for a file. The 32 bytes of `id` are the generation of the cursor (8), the id of
 /// the asking device (16) and its news number (8). `offset` is the offset of the cursor.
+///
+/// The cursor says how far the asking device has copied this device's log. Its generation is a random id that the log
+/// gets each time it is rewritten, so that an offset into an earlier log is not used.
 pub async fn serve(
     state: Arc<State>,
     id: [u8; 32],
@@ -124,8 +127,9 @@ pub async fn serve(
     })
 }
 
-/// The jobs that were switched on, and how far each other device's log was copied meanwhile. Records of other jobs were
-/// dropped, so the cursors start again when the jobs change.
+/// A list of jobs, and how far each other device's log was copied while exactly these jobs were switched on. The store
+/// discards received records of a job that is switched off. So when the jobs change, all logs are copied again from the
+/// start, to get the records of a job that is now switched on.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 struct Cursors(Vec<Job>, BTreeMap<[u8; 16], Cursor>);
 
@@ -183,7 +187,7 @@ impl Peers {
         if cursors.0 != jobs {
             cursors = Cursors(jobs.to_vec(), BTreeMap::new());
         }
-        // The backup and devices with the first release have no findings.
+        // The backup has no findings, and neither has a device that still runs Kinfolio 0.1 (`first_release`).
         let is_peer = |member: &&kinfolio_node::MemberStatus| {
             member.id != status.device.id && member.role != Role::Bucket && !member.first_release
         };

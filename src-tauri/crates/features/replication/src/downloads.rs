@@ -373,7 +373,8 @@ impl Downloads {
     /// Reports in the ledger that this device holds the originals of the scanned blocks. After a failure the report is
     /// still owed.
     async fn report(&mut self, replication: &Replication) {
-        // A restored device must not write before its user does, because its first edit starts a new branch.
+        // `belongs` is false on a restored device until its user makes the first edit. That edit starts a new branch,
+        // so background work must not write before it.
         if !replication.belongs() {
             return;
         }

@@ -82,7 +82,9 @@ async fn run_pass(replication: &Replication, pass: &mut Pass) -> Result<()> {
         .await?;
     pass.begin(replication.projection().height());
     let held_back = attempt::held_back(replication).await?;
-    // An original that waits for a person to say where its folder is must not be downloaded as a repair.
+    // `held_back` has the originals that were in the folders in place of a lost PC. Their disk may still exist, so a
+    // person is first asked where each folder is now. Until then, such an original is not expected on this device, and
+    // the scrub must not download it as a repair.
     let is_expected =
         |id: &FileHash| !held_back.contains(id) || replication.stores().originals.holds(id);
     while pass.looked_at < pass.height {
@@ -112,7 +114,8 @@ async fn run_pass(replication: &Replication, pass: &mut Pass) -> Result<()> {
     for id in pending.await?.into_iter().filter(is_expected) {
         check_photo(replication, pass, id, None).await?;
     }
-    // A restored device must not write before its user does, because its first edit starts a new branch.
+    // `belongs` is false on a restored device until its user makes the first edit. That edit starts a new branch, so
+    // background work must not write before it.
     if replication.belongs() {
         record_present(replication, pass).await?;
     }
@@ -266,6 +269,9 @@ async fn record_present(replication: &Replication, pass: &Pass) -> Result<()> {
 }
 
 /// Records in the ledger that this device does not hold these originals after all.
+///
+/// Each edit has `more: true`, which adds to the device's earlier records. With `from: 0` and `more: false`, the edit
+/// would replace those records and say that the device holds all other originals.
 async fn record_missing(
     replication: &Replication,
     height: Height,
@@ -286,7 +292,7 @@ async fn record_missing(
 }
 
 /// Records in the ledger that this device holds every original that the blocks from `from` to `height` added, except
-/// those in `missing`.
+/// those in `missing`. A long list takes several edits, and `more` marks each edit that continues the list.
 pub(crate) async fn record(
     replication: &Replication,
     from: Height,

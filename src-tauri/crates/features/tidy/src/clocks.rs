@@ -4,9 +4,9 @@
 //!
 //! A *run* is a group of consecutive photos from one camera. A *moment* is a group of photos that were taken in quick
 //! succession. For a run with doubted dates, the best outcome is one shift that corrects all its photos. For example, a
-//! reset camera dated the holiday from 1 January 2008 on, and one shift makes its moments match the phone's in July
-//! 2023. Without a shift, each photo gets the day, month or year that its folder or its neighbouring files suggest.
-//! Without any evidence, the proposal asks a person.
+//! reset camera dated the holiday from 1 January 2008 on, and one shift makes its moments match the phone's in
+//! July 2023. Without a shift, each photo gets the day, month or year that its folder or its neighbouring files
+//! suggest. Without any evidence, the proposal asks a person.
 
 use jiff::ToSpan;
 use kinfolio_catalog::{FileHash, Guess, GuessSource, Precision, TakenSource, WallTime};

@@ -33,7 +33,7 @@ const FIRST_SCAN_MS: i64 = 25 * YEAR_MS;
 /// How far a photo may lie outside the year in its folder's name. The folder `2019` often has Christmas 2018 too.
 const YEAR_MARGIN_MS: i64 = 45 * DAY_MS;
 
-/// A gap this long after a camera's first few photos is suspicious. Nobody uses a new camera once, and then leaves it
+/// A pause this long after a camera's first few photos is suspicious. Nobody uses a new camera once, and then leaves it
 /// alone for years.
 const UNUSED_MS: i64 = 4 * YEAR_MS;
 /// Replaces [`UNUSED_MS`] if the file numbers show that the supposedly first photos were taken after later ones.

@@ -2,8 +2,8 @@
 //!
 //! The loop sleeps until a request of a `Node`, a message, a finished sync or a timer wakes it. It then runs one
 //! *turn*: it gives the engine all events that have arrived, sends the resulting messages, starts a sync, publishes the
-//! new state and answers the callers. So many edits share one signature and one sync. All connections are on this
-//! thread, and only syncs run on another one, because they block.
+//! new state and answers the callers. In this way, many edits share one signature and one sync. All connections are on
+//! this thread, and only syncs run on another one, because they block.
 //!
 //! If the engine fails, for example on a full disk, the loop drops it as if the process had crashed. `recovery` opens
 //! the ledger again as a new incarnation.

@@ -171,8 +171,9 @@ impl Core {
         self.inner.node.status().device.id
     }
 
-    /// Whether this device belongs to the household. A restored device that has written nothing
-    /// does not belong yet. Its first entry would start an epoch, and the user has to decide that.
+    /// Whether the ledger lists this device as a member of the household. A restored device becomes a member only with
+    /// its first edit. That edit starts a new branch, which the user has to decide, so background work checks this
+    /// before it writes.
     pub fn belongs(&self) -> bool {
         let status = self.inner.node.status();
         let mut members = status.members.iter();

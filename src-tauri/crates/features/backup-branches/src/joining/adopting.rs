@@ -24,8 +24,8 @@ use kinfolio_node::{
 use super::held;
 use crate::messages::UNKNOWN_DEVICE;
 
-/// The author of the edits that a restore adds because of a gap (`backup/restore/gap.rs`). These edits concern that
-/// restore alone, so no other branch adopts them.
+/// The author of the edits that a restore adds because of a *gap*, which is a part of the ledger that is lost in the
+/// backup (`backup/restore/gap.rs`). These edits concern that restore alone, so no other branch adopts them.
 pub const RESTORE_AUTHOR: DeviceId = DeviceId([0; 16]);
 
 /// Collected copies are written to the ledger once they have this many bytes.

@@ -18,7 +18,7 @@ use kinfolio_core::gate::Gate;
 use kinfolio_node::{Batch, DeviceId, EditId, EditRange, Height, Node, Summary};
 use serde::{Deserialize, Serialize};
 
-/// So many low bits of a sequence number in a second copy are the position of the edit in that copy.
+/// This many low bits of a sequence number in a second copy are the position of the edit in that copy.
 const POSITION_BITS: u32 = 32;
 
 /// The id of the second copy of the batch that begins with `first`. A second copy can have more edits than its batch,

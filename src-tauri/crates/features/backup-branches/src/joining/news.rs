@@ -150,7 +150,7 @@ mod tests {
         );
     }
 
-    /// A restore marks a gap as answered with the hash of this text.
+    /// A restore marks a gap (blocks that are lost in the backup) as answered with the hash of this text.
     #[test]
     fn the_text_of_a_gap_stays() {
         assert_eq!(

@@ -21,7 +21,7 @@ use crate::segments::{self, intact_copies, next_existing};
 use crate::store_error;
 use crate::{BranchRange, Entries, confirmed};
 
-/// So many blocks of this device's chain are read at a time.
+/// This many blocks of this device's chain are read at a time.
 const BLOCKS_AT_ONCE: usize = 256;
 
 /// The progress of reading the other branches in one backup, and what was found there. It is kept in memory only.

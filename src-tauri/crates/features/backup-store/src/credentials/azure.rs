@@ -30,7 +30,7 @@ pub(crate) fn settings(
     let has_own_credentials = has_credentials(&builder);
     if !(has_account && has_own_credentials) {
         for (key, value) in cli_settings(variables)? {
-            // The CLI's variables only fill gaps, and never add a second kind of credential.
+            // The CLI's variables only supply missing values, and never add a second kind of credential.
             let is_credential = matches!(key, Key::AccessKey | Key::SasKey | Key::UseAzureCli);
             let is_second_credential = has_own_credentials && is_credential;
             // A switch that was never set reads as "false".

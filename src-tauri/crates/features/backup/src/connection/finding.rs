@@ -3,6 +3,10 @@
 //! A disk that is `E:` on one PC may be `F:` on the next PC, or on the next day. The device then looks for the same
 //! folder on its other disks, and accepts only a folder with the household's marker. It changes back to the household's
 //! address as soon as that folder exists.
+//!
+//! A newly chosen folder has no marker yet. Until it gets one, an empty file, the *placeholder*, tells the folder from
+//! an empty mount point. This device has *claimed* an address if it has seen a marker or left a placeholder there. That
+//! is a local note, and not a claim in the ledger.
 
 use kinfolio_backup_branches::as_store_error;
 use kinfolio_backup_store::{Address, BackupStore, BackupStoreError};
@@ -15,7 +19,8 @@ use super::BackupConnection;
 use crate::local::{FoundFolder, folder_of, same_folder_elsewhere};
 use crate::marker::{DiskError, Refused, Setting, placeholder};
 
-/// A backup, and the mismatch if it is encrypted although it should not be.
+/// An opened backup, and an error to report if the backup is encrypted although the settings say that it should not be.
+/// That error does not prevent the opening.
 type Opened = (BackupStore, Option<BackupStoreError>);
 
 impl BackupConnection {
@@ -116,8 +121,8 @@ impl BackupConnection {
         }
     }
 
-    /// Saves where the backup was found. The address of a marked folder is claimed, so that an empty mount point there
-    /// is refused later.
+    /// Saves where the backup was found. If the folder has a marker, its address is added to `claimed`, so that an
+    /// empty mount point there is refused later.
     pub(super) fn remember_folder(&self, found: Option<FoundFolder>, store: &BackupStore) {
         let marked = found.as_ref().filter(|_| store.is_marked());
         let claimed = marked.map(|found| found.address.clone());

@@ -85,7 +85,7 @@ impl<'a> Copies<'a> {
     }
 }
 
-/// Repairs the entries that list the branches. A lost entry is replaced by a placeholder, and the device that it was
+/// Repairs the entries that list the branches. A lost entry is replaced by a dummy entry, and the device that it was
 /// about writes it again under a new number.
 pub(super) async fn entries(store: &BackupStore, rehearsed: &mut Rehearsed) -> Result<()> {
     let mut entries = Entries::default();

@@ -1,4 +1,5 @@
-//! The edits that a restore adds when a part of the ledger is lost in the backup.
+//! The edits that a restore adds when a part of the ledger is lost in the backup. The lost blocks are the *gap*, and
+//! the readable blocks after them are *behind* the gap.
 //!
 //! The lost blocks may have hidden a photo or revoked a link. If the restore just went on, a visitor with a revoked
 //! link could see the album again. So all links and tokens are revoked until a person confirms them, and originals

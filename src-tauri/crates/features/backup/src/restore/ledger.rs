@@ -18,7 +18,7 @@ use tokio::sync::watch;
 
 use super::RestoreError;
 
-/// So many segments are read ahead. In the worst case, each is as large as a block can be.
+/// This many segments are read ahead. In the worst case, each is as large as a block can be.
 const READ_AHEAD: usize = 8;
 
 /// The name of a household whose first block is lost.
@@ -65,7 +65,7 @@ pub(super) async fn restore(
             ));
         }
     }
-    // The chain goes on from its last range, even if a gap has kept it from reaching the next epoch.
+    // The chain goes on from its last range, even if a gap (lost blocks) has kept it from reaching the next epoch.
     if let Some(last) = chain.ranges.last_mut() {
         last.to = None;
     }

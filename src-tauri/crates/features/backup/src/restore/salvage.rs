@@ -1,5 +1,6 @@
 //! The last step of a restore: adds everything in the backup that the restored chain does not contain. That is the work
-//! of other branches, the blocks behind a gap, the pending edits, and originals without a record.
+//! of other branches, the blocks behind a *gap* (a lost part of the ledger), the pending edits, and originals without a
+//! record.
 //!
 //! A bad file must cost at most what only that file contains. If the block that added a photo is lost, the original is
 //! still in the backup, so it comes back as a hidden photo. `gap.rs` writes such edits.

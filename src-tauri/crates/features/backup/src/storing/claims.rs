@@ -30,7 +30,8 @@ pub(super) struct Upload {
     /// Its generation, see `Snapshot::generation`.
     pub(super) generation: Height,
     pub(super) task: TaskName,
-    /// The token of the claim. `None` if the original is uploaded without a claim.
+    /// The token of the claim, which is the height of the block that granted it. `None` if the original is uploaded
+    /// without a claim.
     pub(super) token: Option<Height>,
 }
 

@@ -3,7 +3,7 @@
 //!
 //! People delete files because of this result, so it is stricter than an import. A picture that an import would leave
 //! out, such as one in another program's trash, is hashed all the same. And a file whose content cannot be verified,
-//! such as a placeholder for a file in a cloud, is [`Content::Unknown`] and so never safe.
+//! such as a placeholder (a sync client's stub for a file in a cloud), is [`Content::Unknown`] and so never safe.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};

@@ -3,10 +3,10 @@
 //! That happens in two ways. A program changes only the sidecar, as when Lightroom removes a tag from `IMG_1.xmp`. Or a
 //! known file replaces another known file, as when a program takes a rotation back and restores the earlier bytes.
 //!
-//! An ordinary duplicate only fills gaps, so the removed tag would stay on the photo. This module records a change of
-//! the file instead, which can also remove and replace values. It must not do that for a mere copy: importing an old
-//! backup of a folder must not take back the photos' newer values. `duplicates.rs` calls it for files from paths on
-//! this device.
+//! An ordinary duplicate only adds details that the photo lacks, so the removed tag would stay on the photo. This
+//! module records a change of the file instead, which can also remove and replace values. It must not do that for a
+//! mere copy: importing an old backup of a folder must not take back the photos' newer values. `duplicates.rs` calls it
+//! for files from paths on this device.
 
 use std::path::Path;
 

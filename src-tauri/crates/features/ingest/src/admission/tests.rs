@@ -39,7 +39,8 @@ enum Way {
     Guest,
 }
 
-/// Each way, and whether it: can be undone, brings back what was deleted for good, changes others' photos, reads sidecars.
+/// Each way, and whether it: can be undone, brings back what was deleted for good, changes others' photos,
+/// reads sidecars.
 const WAYS: [(Way, [bool; 4]); 10] = [
     (Way::Import, [true, true, true, true]),
     (Way::Browser, [true, true, true, true]),

@@ -73,7 +73,7 @@ impl Broadcast {
     /// only if the socket cannot be opened.
     pub(super) async fn ask_all(mut found: impl FnMut(Contact)) -> io::Result<()> {
         let any = Ipv4Addr::UNSPECIFIED;
-        // The asking device does not listen yet, so its packets have a placeholder for the id and the port.
+        // The asking device does not listen yet, so its packets have dummy values for the id and the port.
         let asking = Self::bind((any, 0).into(), DeviceId([0; 16]), 0)?;
         let mut ticks = tokio::time::interval(ASK_EVERY);
         loop {

@@ -62,7 +62,8 @@ pub(super) struct OwnEdits {
     pub(super) next_seq: u64,
     /// The height of the last block with an edit of this incarnation.
     pub(super) wrote_at: Height,
-    /// A gap in this device's own edits, and how many times in a row `close_gap` has found it.
+    /// A gap (missing sequence numbers) in this device's own edits, and how many times in a row `close_gap` has found
+    /// it.
     pub(super) gap: Option<(Gap, u32)>,
 }
 

@@ -21,7 +21,8 @@ use super::select::MESSAGE_BYTES_MAX;
 use super::{Action, Clock, Engine, QUORUM_WAIT, REPEAT_EVERY, SEND_TIP_EVERY};
 use crate::error::NodeError;
 
-/// How many times in a row a gap in this device's edits must be found before the missing edits are given up.
+/// How many times in a row a gap in the sequence numbers of this device's edits must be found before the missing edits
+/// are given up.
 const GAP_REPEATS: u32 = 10;
 
 /// The first and the longest pause before the tip is repeated on an idle chain.

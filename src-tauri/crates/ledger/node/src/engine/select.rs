@@ -48,8 +48,8 @@ impl<S: Store> Engine<S> {
     pub(super) fn has_batch_for_block(&self) -> bool {
         let can_enter =
             |eligibility| matches!(eligibility, Eligibility::Unchanged | Eligibility::Adopted);
-        // Batches may build on one that waits behind a gap, and only the full order shows which. Without a gap, the
-        // first batch of each incarnation tells.
+        // Batches may build on one that waits behind a gap (missing edits, see `Mempool::gap`), and only the full order
+        // shows which. Without a gap, the first batch of each incarnation tells.
         if self.mempool.gap(&self.state).is_some() {
             return self
                 .eligible_in_order(|_| true, &[Eligibility::AfterGap])

@@ -19,7 +19,7 @@ use super::raw::{Bounds, Bytes, Raw, RawTable, Result, Rows, in_pages, is_backwa
 const BUFFER_BYTES: usize = if cfg!(test) { 2_000 } else { 6 << 20 };
 /// What a write takes in memory besides its key and value.
 const WRITE_BYTES: usize = 64;
-/// So many writes are looked at together, to decide how they reach the file.
+/// This many writes are looked at together, to decide how they reach the file.
 const RUN_WRITES: usize = if cfg!(test) { 4 } else { 256 };
 /// A range is written anew if it has at most this many rows for each write.
 const ROWS_PER_WRITE_MAX: usize = 4;

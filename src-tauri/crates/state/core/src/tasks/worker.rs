@@ -30,14 +30,14 @@ use crate::tasks::log_limit::LogLimit;
 /// Pause while the disk is full.
 const DISK_FULL_PAUSE: Duration = Duration::from_secs(30);
 
-/// After an error that is charged for, the pause is at least the time for which the work has been failing, divided by
-/// this number.
+/// A cloud may bill a failed request, or count it against a quota (`FeatureError::is_charged`). After such an error,
+/// the pause is at least the time for which the work has been failing, divided by this number.
 const CHARGED_PAUSE_PART: u32 = 4;
 /// The limit of that pause.
 const CHARGED_PAUSE_MAX: Duration = Duration::from_hours(1);
 
-/// Pauses up to this long, before work that is already due, count as being busy. So a test that waits until a device is
-/// idle also waits for that work.
+/// A worker that has work to do, and pauses for at most this time first, still counts as busy. So a test that waits
+/// until a device is idle also waits for that work.
 const SHORT_PAUSE: Duration = Duration::from_secs(2);
 
 /// Waking from sleep ends a pause, because disks and networks may have changed. A fixed pause that is longer than this
@@ -126,7 +126,7 @@ pub enum Trigger {
     Settings,
     /// The ledger has new blocks.
     Ledger,
-    /// The ledger has other pending edits.
+    /// The set of pending edits (signed, but in no block yet) has changed.
     Pending,
     /// The library shows something new.
     Catalog,
@@ -329,7 +329,8 @@ async fn run_rounds(core: &Core, schedule: &Schedule, worker: &mut dyn AnyWorker
         if !matches!(next, Ok(Next::Now)) {
             core.tasks().count_pause(schedule.name);
         }
-        // The followers of catalogue and index retry so soon that they count as busy during the pause, and not as idle.
+        // The workers that keep the catalogue and the index up to date (`projection/followers.rs`) retry so soon after
+        // an error that they count as busy during the pause, and not as idle.
         let is_behind = next.is_err() && longest <= SHORT_PAUSE;
         let outlasts_sleep = matches!(next, Ok(Next::After(time)) if time > PAUSE_ENDED_BY_WAKING);
         let (wait, wakes_on_trigger) = match next {

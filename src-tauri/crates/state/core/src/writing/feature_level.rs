@@ -49,8 +49,8 @@ pub async fn features(core: &Core) -> Result<Features> {
     core.tasks().blocking(read).await
 }
 
-/// Whether `member` runs an older version than this device. The first release announces no level.
-/// After a downgrade to it, the previously announced level is still in the ledger.
+/// Whether `member` runs an older version than this device. Version 0.1 announces no level. After a downgrade to it,
+/// the previously announced level is still in the ledger.
 pub fn is_outdated(announced: Option<FeatureLevel>, member: &MemberStatus) -> bool {
     member.first_release || announced.is_some_and(|level| level < FeatureLevel::NEWEST)
 }
@@ -114,7 +114,7 @@ pub async fn need(core: &Core, level: FeatureLevel) -> Result<()> {
 }
 
 /// Waits for the levels of the voters in reach. A new device can get its vote before it has announced its level, and
-/// until then it counts as the first release.
+/// until then it counts as version 0.1.
 async fn wait_for_newcomers(core: &Core) -> Result<()> {
     let mut shown = core.projection().watch_shown();
     loop {
@@ -151,6 +151,7 @@ impl Worker for Announcing {
             .iter()
             .filter(|member| member.role == Role::Voter);
         let is_awaited = voters.count() > 2 && core.copies().known_backup.address().is_some();
+        // `belongs` is false on a restored device, which is no member before its first edit.
         if !core.belongs() || !status.quorum && !is_awaited {
             return Ok(Next::Change);
         }

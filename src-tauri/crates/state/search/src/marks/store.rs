@@ -22,7 +22,7 @@ use crate::schema::ShortId;
 
 /// The name of the file, before its number.
 const FILE_PREFIX: &str = "marks.";
-/// So many outdated records are never worth a new file.
+/// This many outdated records are never worth a new file.
 const OUTDATED_MIN: usize = if cfg!(test) { 8 } else { 10_000 };
 
 /// The part of a file that belongs to a commit. The default is an empty one, which needs no file.

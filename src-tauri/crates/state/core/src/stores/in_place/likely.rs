@@ -372,8 +372,8 @@ impl InPlace {
     }
 }
 
-/// The names in a folder, and the subfolders that a search enters. For a sync client's placeholder, the name of the
-/// file that it stands for is included.
+/// The names in a folder, and the subfolders that a search enters. For a sync client's placeholder (a stub for an
+/// online-only file), the name of the file that it stands for is included.
 fn list(folder: &Path) -> (Vec<OsString>, Vec<PathBuf>) {
     let mut names = Vec::new();
     let mut folders = Vec::new();

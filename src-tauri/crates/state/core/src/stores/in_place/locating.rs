@@ -62,7 +62,8 @@ impl Spot {
         let entries = fs::read_dir(&path).map(|mut entries| entries.next());
         let location = match entries.as_ref().map_err(std::io::Error::kind) {
             Ok(_) => Location::Here,
-            // A dangling link or a sync client's placeholder means that the folder is away, not deleted.
+            // A dangling link or a sync client's placeholder (an online-only stub) means that the folder is away, not
+            // deleted.
             Err(ErrorKind::NotFound | ErrorKind::NotADirectory) if has_stand_in(&path) => {
                 Location::NoDisk
             }

@@ -1,6 +1,9 @@
 //! Searches for files in place that are no longer at their paths, so that a moved or renamed file is not taken for a
 //! deleted one.
 //!
+//! The *listed* folders and files are those in this device's table of what it keeps in place (`table.rs`). The *likely
+//! places* are next to the old folder, in the home folder, and on the connected disks (`likely.rs`).
+//!
 //! Each step of the search gets only the files that are still missing:
 //!
 //! 1. Folders that are gone are looked for as a whole, in the likely places.
@@ -53,7 +56,7 @@ struct Candidate {
     path: PathBuf,
     state: FileState,
     disk: Disk,
-    /// The folder to put on the list if the file is in no listed folder.
+    /// The folder that becomes a new folder in place if the file is in no listed folder.
     top: PathBuf,
 }
 
@@ -138,7 +141,8 @@ impl InPlace {
             return Ok(());
         }
         for (id, files) in groups {
-            // Only a person says where the folder of a lost PC is.
+            // A folder that was taken over from a lost PC has no absolute path until a person says where it is on this
+            // device. The search does not guess that location, and skips the folder.
             if let Some(status) = self
                 .folder(id)
                 .filter(|status| status.folder.path.is_absolute())
@@ -216,7 +220,8 @@ impl InPlace {
     }
 
     /// Picks the candidate that is `file`, among `candidates` of the right length. Also returns the state to list it
-    /// with, and whether it is trusted.
+    /// with, and whether that state is trusted. An untrusted file has to be hashed before it is read, even if its
+    /// length and times are as listed.
     fn pick<'a>(
         &self,
         file: &ListedFile,
