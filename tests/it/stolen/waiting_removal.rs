@@ -158,6 +158,29 @@ fn a_theft_whose_removal_waits_is_in_the_status_and_outlasts_a_restore() {
 }
 
 #[test]
+fn a_photo_that_the_family_has_hidden_stays_hidden_in_a_restore_although_the_thief_reports_the_pc()
+{
+    let (three, backup) = three_with_a_purge_by_the_thief(false);
+    three.homes[1].run(["devices", "remove", "Here", "--stolen", "--yes"]);
+    house::advance(seconds(120));
+    let found = three.homes[0].json(["search", ""]);
+    let photo = found["photos"][0]["id"].as_str().unwrap();
+    // A reported device may not unhide, so a restore lets this and all later work of the PC wait.
+    for state in ["on", "off", "on"] {
+        three.homes[0].json(["edit", photo, "--hide", state]);
+    }
+    house::advance(seconds(120));
+
+    let key = key(&three.homes[0]);
+    let Three { homes, nodes } = three;
+    drop(nodes);
+    let (new, restored) = try_restore(&backup, &key);
+    assert!(matches!(restored.code, Some(0 | 3)), "{restored:?}");
+    new.finds("is:hidden", 1);
+    drop(homes);
+}
+
+#[test]
 fn the_family_removes_a_laptop_that_reports_its_pc_as_stolen() {
     let (mut three, _) = three_with_a_purge_by_the_thief(false);
     three.homes[1].run(["devices", "remove", "Here", "--stolen", "--yes"]);

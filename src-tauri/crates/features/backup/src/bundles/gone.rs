@@ -4,17 +4,20 @@
 //! removal and a restore both take all bundles that the backup has, even if earlier edits are missing. A bundle that
 //! turns up only later is *foreign*: it counts as work of another branch, and `joining` decides about it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use kinfolio_backup_branches::joining::read_bundle;
 use kinfolio_backup_store::{BackupStore, BundleFile};
-use kinfolio_catalog::View;
+use kinfolio_catalog::{FileHash, View};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::gate::Gate;
 use kinfolio_core::pending::{self, Finding, Listing};
 use kinfolio_core::projection::updating;
 use kinfolio_messages::Message;
-use kinfolio_node::{BundleError, DeviceId, EditRange, Holding, Intake, Node};
+use kinfolio_node::{
+    Bundle, BundleError, DeviceId, EditRange, Holding, Intake, Node, Payload, Signed, Signers,
+};
 
 use super::{StoredBundles, list};
 use crate::messages::{self, about_device, why_refused};
@@ -105,6 +108,38 @@ impl RestoredBundles {
     /// The bundles that may belong to another branch.
     pub(crate) fn foreign_bundles(&self) -> Vec<(EditRange, BundleFile)> {
         foreign_bundles(&self.listing)
+    }
+
+    /// The photos that are hidden by the bundles which the gate has refused, or which follow a refused one.
+    ///
+    /// For example, the family's PC reports the laptop as stolen and then hides a photo, and the thief reports the PC.
+    /// The restore cannot tell which report is true, so the PC's bundles may wait for a person. The photo must not be
+    /// shown meanwhile. A thief gains nothing here, because a stolen device can hide photos until its removal anyway.
+    pub(crate) async fn hidden_by_waiting_bundles(
+        &self,
+        store: &BackupStore,
+        view: &View,
+        signers: &Signers,
+    ) -> Result<BTreeSet<FileHash>> {
+        let mut hidden = BTreeSet::new();
+        for ((range, file), finding) in &self.listing {
+            if *finding != Finding::Open {
+                continue;
+            }
+            let bytes = read_bundle(store, file).await?.unwrap_or_default();
+            let Ok(bundle) = Bundle::decode(&bytes, *range) else {
+                continue;
+            };
+            let batches = bundle.batches.iter();
+            let signed =
+                batches.filter(|batch| matches!(signers.check(batch, None), Signed::For(_)));
+            for payload in signed.flat_map(|batch| &batch.payloads) {
+                if let Payload::Opaque(edit) = payload {
+                    hidden.extend(view.divide(edit, false)?.hidden);
+                }
+            }
+        }
+        Ok(hidden)
     }
 }
 

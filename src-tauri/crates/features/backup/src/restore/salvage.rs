@@ -5,7 +5,7 @@
 //! A bad file must cost at most what only that file contains. If the block that added a photo is lost, the original is
 //! still in the backup, so it comes back as a hidden photo. `gap.rs` writes such edits.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use kinfolio_backup_branches::Entries;
@@ -14,8 +14,8 @@ use kinfolio_backup_store::{BackupStore, OriginalId};
 use kinfolio_catalog::{Catalog, FileHash, HistoryEvent, ImportId, LibraryEdit, PhotoChange, View};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::gate::Gate;
-use kinfolio_core::writing::held;
 use kinfolio_core::writing::purge_conflict::{taken_out_of_trash, without_details};
+use kinfolio_core::writing::{held, submit};
 use kinfolio_environment::random;
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_messages::Message;
@@ -111,6 +111,11 @@ impl Source<'_> {
         let mut left_out = gap::mark_handled(node, gaps).await?;
         let view = self.view().await?;
         left_out.extend(self.add_unrecorded(&view, &others, found).await?);
+        let signers = &others.findings.signers;
+        let hidden = pending
+            .hidden_by_waiting_bundles(store, &view, signers)
+            .await?;
+        hide(node, &view, &hidden).await?;
 
         let has_gap = !left_out.is_empty();
         if has_gap {
@@ -240,6 +245,25 @@ fn is_after_purge(view: &View, object: OriginalId) -> Result<bool> {
     Ok(purge
         .and_then(|purge| purge.height)
         .is_some_and(|height| object.generation() >= height))
+}
+
+/// Hides those of these files that the restored library has.
+async fn hide(node: &Node, view: &View, files: &BTreeSet<FileHash>) -> Result<()> {
+    let mut photos = Vec::new();
+    for id in files {
+        if view.contains_unpurged(id)? {
+            photos.push(*id);
+        }
+    }
+    if photos.is_empty() {
+        return Ok(());
+    }
+    let change = PhotoChange {
+        hidden: Some(true),
+        ..PhotoChange::default()
+    };
+    let edits = submit::payloads(&photos, &change, Default::default()).collect();
+    gap::add(node, view, EditOrder::Last, edits).await
 }
 
 /// A message for each device whose work waits for a person. A branch with a replaced key is not among them, because

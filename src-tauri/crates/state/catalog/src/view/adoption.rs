@@ -19,6 +19,8 @@ pub struct Divided {
     pub is_work: bool,
     /// The photo that it adds.
     pub added: Option<FileHash>,
+    /// The photos that it hides.
+    pub hidden: Vec<FileHash>,
     /// The photos that it purges. That is left out.
     pub purged: Vec<FileHash>,
     /// Its tokens, links and settings, which are left out too.
@@ -81,6 +83,9 @@ impl View {
                 }
                 divided.now = encoded(&edit, context);
                 divided.is_work = !divided.now.is_empty();
+            }
+            LibraryEdit::Change { photos, change } if change.hidden == Some(true) => {
+                divided.hidden = std::mem::take(photos);
             }
             LibraryEdit::PhotoAdded(photo) => divided.added = Some(photo.id),
             _ => {}
