@@ -115,15 +115,22 @@ impl RestoredBundles {
     /// For example, the family's PC reports the laptop as stolen and then hides a photo, and the thief reports the PC.
     /// The restore cannot tell which report is true, so the PC's bundles may wait for a person. The photo must not be
     /// shown meanwhile. A thief gains nothing here, because a stolen device can hide photos until its removal anyway.
+    ///
+    /// If two devices have reported each other, all bundles count. The gate may then have let the thief's unhiding
+    /// pass, because the PC's bundle that hides the photo was taken later.
     pub(crate) async fn hidden_by_waiting_bundles(
         &self,
         store: &BackupStore,
         view: &View,
         signers: &Signers,
     ) -> Result<BTreeSet<FileHash>> {
+        let standings = view.standings()?;
+        let is_disputed = standings
+            .reports()
+            .any(|(author, report)| report.is_stolen && standings.theft_of(author).is_some());
         let mut hidden = BTreeSet::new();
         for ((range, file), finding) in &self.listing {
-            if *finding != Finding::Open {
+            if *finding != Finding::Open && !is_disputed {
                 continue;
             }
             let bytes = read_bundle(store, file).await?.unwrap_or_default();
