@@ -273,7 +273,7 @@ pub fn sign_in(page: &Page, token: &str) -> Result<(), Failure> {
 
 /// Chromium without a screen, with a profile of its own.
 pub struct Chromium {
-    _driver: Group,
+    driver: Group,
     /// `None` if the profile outlasts the browser.
     _profile: Option<TempDir>,
 }
@@ -295,7 +295,7 @@ impl Chromium {
         let profile = TempDir::new()?;
         let (page, driver) = Self::start_in(profile.path(), kind, preferences, node)?;
         let chromium = Self {
-            _driver: driver,
+            driver,
             _profile: Some(profile),
         };
         Ok((page, chromium))
@@ -309,22 +309,23 @@ impl Chromium {
         let (page, driver) = Self::start_in(profile, Kind::FullBrowser, preferences, None)?;
         touch_screen(&page, 390, 844)?;
         let chromium = Self {
-            _driver: driver,
+            driver,
             _profile: None,
         };
         Ok((page, chromium))
     }
 
-    /// Closes it as a person does, so that it writes its cookies into this profile first.
+    /// Closes it as a person does, so that it writes its cookies into its profile first.
     ///
     /// # Errors
     /// It does not end.
-    pub fn close(self, page: &Page, profile: &Path) -> Result<(), Failure> {
+    pub fn close(self, page: &Page) -> Result<(), Failure> {
         // The browser may end before it has answered.
         let _ = devtools(page, "Browser.close", &json!({}));
-        let lock = profile.join("SingletonLock");
+        // Chromium releases the lock on its profile before its network process has written the cookies. So this waits
+        // for all its processes. If they were killed any sooner, a phone would be signed out after its restart.
         wait_for("the end of Chromium", TIMEOUT, || {
-            Ok((!lock.is_symlink()).then_some(()))
+            Ok(self.driver.is_leader_alone()?.then_some(()))
         })
     }
 

@@ -70,7 +70,7 @@ impl Phone {
         self,
         meanwhile: impl FnOnce(&Path) -> Result<(), Failure>,
     ) -> Result<Self, Failure> {
-        self.browser.close(&self.page, self.profile.path())?;
+        self.browser.close(&self.page)?;
         meanwhile(self.profile.path())?;
         let (page, browser) = Chromium::on_phone(self.profile.path(), self.preferences)?;
         Ok(Self {

@@ -30,6 +30,22 @@ impl Group {
         !matches!(self.leader.try_wait(), Ok(None))
     }
 
+    /// Whether every process that the leader has started has ended.
+    pub(crate) fn is_leader_alone(&self) -> Result<bool, Failure> {
+        let table = super::run(Command::new("ps").args(["-A", "-o", "pgid=,pid=,stat="]))?;
+        let leader = self.leader.id().to_string();
+        let is_running_member = |row: &str| match row.split_whitespace().collect::<Vec<_>>()[..] {
+            // A zombie (`Z`) has ended, although its parent has not asked for its exit code yet.
+            [group, process, state] => {
+                group == leader && process != leader && !state.starts_with('Z')
+            }
+            _ => false,
+        };
+        Ok(!String::from_utf8_lossy(&table)
+            .lines()
+            .any(is_running_member))
+    }
+
     fn signal(&self, name: &str) {
         let group = format!("-{}", self.leader.id());
         // A group that is gone already needs no signal.

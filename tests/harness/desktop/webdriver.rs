@@ -264,10 +264,14 @@ impl Page {
             .ok()
             .and_then(|seconds| seconds.parse().ok());
         wait_for(what, limit.map_or(TIMEOUT, Duration::from_secs), ask).inspect_err(|failure| {
-            let alerts =
-                "return [...document.querySelectorAll('[role=alert]')].map(one => one.innerText)";
-            if let Ok(alerts) = self.eval(alerts) {
-                eprintln!("the page's alerts: {alerts}");
+            // The log is often all that is left of a failure on another machine.
+            let summary = "return {
+                alerts: [...document.querySelectorAll('[role=alert]')].map(one => one.innerText),
+                address: location.href,
+                text: document.body.innerText.slice(0, 300),
+            }";
+            if let Ok(summary) = self.eval(summary) {
+                eprintln!("the page's state: {summary}");
             }
             if self.screenshot("failed").is_err() {
                 eprintln!("no picture could be taken of the page on which {failure}");
