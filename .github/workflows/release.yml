@@ -57,13 +57,13 @@ jobs:
           # The AppImage tools then need no FUSE.
           APPIMAGE_EXTRACT_AND_RUN: "1"
       - run: apt-get install -qy xvfb xauth dbus libimage-exiftool-perl
-      - run: xvfb-run dbus-run-session scripts/start-window target/release
+      - run: xvfb-run dbus-run-session scripts/testing/start-window target/release
       - name: Run the doctor from the server's package
         run: |
           dpkg-deb --extract target/package/kinfolio-server_*.deb target/unpacked
           target/unpacked/usr/bin/kinfolio doctor
       - run: cargo install --locked --debug cargo-nextest@0.9.143
-      - run: scripts/portable-tests
+      - run: scripts/testing/portable-tests
       - uses: actions/upload-artifact@v4
         with:
           name: packages-${{ matrix.name }}
@@ -74,7 +74,7 @@ jobs:
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v4
-      - run: scripts/bundled windows && scripts/bundled macos
+      - run: scripts/packaging/bundled windows && scripts/packaging/bundled macos
       - uses: actions/upload-artifact@v4
         with:
           name: bundled
@@ -121,11 +121,11 @@ jobs:
           # A new Windows lacks the C++ runtime, which the programs and ONNX Runtime need.
           runtimes=('/c/Program Files/Microsoft Visual Studio'/*/*/VC/Redist/MSVC/*/x64/Microsoft.VC143.CRT)
           cp "${runtimes[-1]}"/*.dll target/release
-          scripts/windows-installer target/release x86_64-pc-windows-msvc
+          scripts/packaging/windows-installer target/release x86_64-pc-windows-msvc
           installer=(target/package-windows/*.exe)
           cp "${installer[0]}" target/package
           "${installer[0]}" //S
-          scripts/start-window "$LOCALAPPDATA/Programs/Kinfolio"
+          scripts/testing/start-window "$LOCALAPPDATA/Programs/Kinfolio"
           "$LOCALAPPDATA/Programs/Kinfolio/kinfolio" doctor
 
       - name: Build and sign the app, and start its window
@@ -148,13 +148,13 @@ jobs:
           fi
           # The bundler would try to notarise with empty values.
           [ -n "$APPLE_ID" ] || unset APPLE_ID APPLE_PASSWORD APPLE_TEAM_ID
-          scripts/bundle app,dmg
+          scripts/packaging/bundle app,dmg
           cp target/release/bundle/dmg/*.dmg target/package
-          scripts/start-window target/release/bundle/macos/Kinfolio.app/Contents/MacOS
+          scripts/testing/start-window target/release/bundle/macos/Kinfolio.app/Contents/MacOS
           target/release/bundle/macos/Kinfolio.app/Contents/MacOS/kinfolio doctor
 
       - run: cargo install --locked --debug cargo-nextest@0.9.143
-      - run: PATH=$PWD/target/bundled/${{ matrix.name }}:$PATH scripts/portable-tests
+      - run: PATH=$PWD/target/bundled/${{ matrix.name }}:$PATH scripts/testing/portable-tests
       - name: Pack the command
         env:
           WINDOWS_SIGN_COMMAND: ${{ runner.os == 'Windows' && secrets.WINDOWS_SIGN_COMMAND || '' }}
@@ -164,8 +164,8 @@ jobs:
           cp -R target/bundled/${{ matrix.name }} "target/$name"
           cp target/release/kinfolio${{ matrix.suffix }} LICENSE-* "target/$name"
           [ "$RUNNER_OS" != Windows ] || cp target/release/*.dll "target/$name"
-          [ -z "$WINDOWS_SIGN_COMMAND" ] || scripts/sign-windows "target/$name"/*.exe
-          node scripts/licences.mjs >"target/$name/THIRD-PARTY-LICENCES"
+          [ -z "$WINDOWS_SIGN_COMMAND" ] || scripts/packaging/sign-windows "target/$name"/*.exe
+          node scripts/packaging/licences.mjs >"target/$name/THIRD-PARTY-LICENCES"
           tar -C target -czf "target/package/$name.tar.gz" "$name"
       - uses: actions/upload-artifact@v4
         with:

@@ -16,7 +16,7 @@ from bench.support.settings import TOOLS, amount
 from bench.support.timing import in_thread, milliseconds, quantile_low, wait_for
 
 # The client of the system tests.
-UPLOADER = ["node", "scripts/upload-with-tus.mjs", TOOLS / "api-clients-1"]
+UPLOADER = ["node", "scripts/testing/upload-with-tus.mjs", TOOLS / "api-clients-1"]
 PAUSE_S = 0.05
 IDLE_ROUNDS = 200
 

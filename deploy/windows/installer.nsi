@@ -1,4 +1,5 @@
-; Installs Kinfolio for one user, without the rights of an administrator. scripts/windows-installer builds this.
+; Installs Kinfolio for one user, without the rights of an administrator.
+; scripts/packaging/windows-installer builds this.
 ; The library is in $LOCALAPPDATA\kinfolio. Nothing here touches it.
 !if ${NSIS_PTR_SIZE} = 4
   Unicode true

@@ -1,4 +1,4 @@
-"""Combines all sources of place names. `scripts/place-data` runs it with their folder and the file to write."""
+"""Combines all sources of place names. `scripts/places/place-data` runs it with their folder and the file to write."""
 
 import sys
 from collections import defaultdict

@@ -1,4 +1,4 @@
-//! Street maps. The sample is made up; `scripts/sample-streets.py` writes it.
+//! Street maps. The sample is made up; `scripts/testing/sample-streets.py` writes it.
 
 mod server;
 

@@ -184,7 +184,7 @@ fn system_tus_js_client_delivers_each_photo_once_although_it_is_interrupted() {
     let node = home.serve();
     let mut upload = Command::new("node");
     upload
-        .arg(project("scripts/upload-with-tus.mjs"))
+        .arg(project("scripts/testing/upload-with-tus.mjs"))
         .arg(tool("api-clients-1"))
         .arg(node.api())
         .arg(photos);

@@ -2,8 +2,8 @@
 //! not in the ledger or the backup.
 //!
 //! A file that is damaged after it was added is reported, and the map goes on without it. The tests use a made-up town
-//! from `scripts/sample-streets.py`. Where `../shared` exists, they also read three real extracts: Half Moon Bay
-//! (Protomaps, October 2023), a part of Wedel (`OpenMapTiles` 3.14) and one tile of Berlin (Shortbread). No real
+//! from `scripts/testing/sample-streets.py`. Where `../shared` exists, they also read three real extracts: Half Moon
+//! Bay (Protomaps, October 2023), a part of Wedel (`OpenMapTiles` 3.14) and one tile of Berlin (Shortbread). No real
 //! extract of Protomaps 4 was tried.
 
 mod pmtiles;

@@ -1,4 +1,5 @@
-//! Reads `places.bin`, which `scripts/place-data` writes. `ui/src/map/place-file.ts` reads its towns for the map.
+//! Reads `places.bin`, which `scripts/places/place-data` writes. `ui/src/map/place-file.ts` reads its towns for the
+//! map.
 //!
 //! The file has a checksum, three lists and the blocks. Each list is a length and that many numbers, all of four bytes
 //! and little-endian: where each block starts, and the sorted CRC-32 of the well-known names and of the countries'

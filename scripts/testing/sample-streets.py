@@ -36,7 +36,7 @@ def tile() -> bytes:
 def main() -> None:
     tiles = [(14, x, y) for x in range(8700, 8709) for y in range(5968, 5977)]
     ids = {zxy_to_tileid(z - up, x >> up, y >> up) for z, x, y in tiles for up in range(5)}
-    with write(Path(__file__).parent.parent / "tests/it/streets.pmtiles") as writer:
+    with write(Path(__file__).parents[2] / "tests/it/streets.pmtiles") as writer:
         for tile_id in sorted(ids):
             writer.write_tile(tile_id, tile())
         bounds = {"min_lon_e7": 111_620_000, "min_lat_e7": 436_920_000}

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Tries the table of typed places with a `kinfolio` program of any version, and prints the results by kind of place.
 
-Usage: scripts/typed-places.py PROGRAM
+Usage: scripts/places/typed-places.py PROGRAM
 """
 
 import csv
@@ -13,7 +13,7 @@ import tempfile
 from collections import Counter, defaultdict
 from pathlib import Path
 
-TABLE = Path(__file__).resolve().parent.parent / "src-tauri/crates/state/search/src/index/tests/typed-places.tsv"
+TABLE = Path(__file__).resolve().parents[2] / "src-tauri/crates/state/search/src/index/tests/typed-places.tsv"
 SIDECAR = """<x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
 <rdf:Description xmlns:exif="http://ns.adobe.com/exif/1.0/" exif:GPSLatitude="{}" exif:GPSLongitude="{}"/>
 </rdf:RDF></x:xmpmeta>"""

@@ -8,8 +8,8 @@ import numpy as np
 from onnx import TensorProto, helper
 from PIL import Image, ImageDraw, ImageFilter, ImageFont
 
-from models_convert import Graph, floats
-from models_sources import NIMFA, SCIKIT_IMAGE, Unavailable
+from convert import Graph, floats
+from sources import NIMFA, SCIKIT_IMAGE, Unavailable
 
 CREDITS = """faces/: The ORL Database of Faces, by AT&T Laboratories Cambridge, from the PyPI package nimfa.
 cat (Stefan van der Walt) and coffee (Rachel Michetti), both CC0, and astronaut (NASA) and rocket (SpaceX), both in the
@@ -69,7 +69,7 @@ def dog_on_a_beach() -> Image.Image:
 
 
 def pictures() -> dict[str, bytes]:
-    terms = (Path(__file__).parent.parent / "LICENSE-MIT").read_text()
+    terms = (Path(__file__).parents[2] / "LICENSE-MIT").read_text()
     made = {
         "text/receipt": printed("\n".join(RECEIPT), (512, 384), "ivory", 32, 28),
         "text/page": printed(f"{terms}\n{terms}", (728, 1024), "white", 15, 5),

@@ -18,7 +18,7 @@ DOWNLOADS = CACHE / "downloads"
 TIMEOUT_S = 15
 HUGGING_FACE = "https://huggingface.co/"
 # Kinfolio's own table of the files that it can download: their paths, sizes, hashes and addresses.
-PUBLISHED = Path(__file__).parent.parent / "src-tauri/crates/media/vision/src/published.tsv"
+PUBLISHED = Path(__file__).parents[2] / "src-tauri/crates/media/vision/src/published.tsv"
 
 Licence = Literal["MIT", "APACHE"]
 

@@ -12,7 +12,7 @@ import tempfile
 import zipfile
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parent.parent
+ROOT = Path(__file__).resolve().parents[2]
 
 TAGS = [
     *"-Make=Acme -Model=One -ISO=200 -FNumber=2.8 -ExposureTime=1/60 -Orientation#=6 -UserComment=Lake".split(),

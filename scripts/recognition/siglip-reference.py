@@ -13,7 +13,7 @@ from PIL import Image
 from transformers import AutoModel, AutoProcessor
 
 MODEL = "google/siglip2-base-patch16-224"
-VISION = Path(__file__).parent.parent / "src-tauri/crates/media/vision"
+VISION = Path(__file__).parents[2] / "src-tauri/crates/media/vision"
 TOKENS = 64
 # The tables have whole numbers, in this many steps of 1.
 STEPS = 10_000
@@ -65,7 +65,7 @@ def numbers(values: torch.Tensor, steps: int = STEPS) -> str:
 
 
 def write(path: str, rows: list[tuple[str, ...]]) -> None:
-    note = f"# Written by scripts/siglip-reference.py with {MODEL} (Apache-2.0).\n"
+    note = f"# Written by scripts/recognition/siglip-reference.py with {MODEL} (Apache-2.0).\n"
     (VISION / path).write_text(note + "".join("\t".join(row) + "\n" for row in rows))
 
 

@@ -1,4 +1,4 @@
-"""Hooks for schemathesis in `scripts/fuzz-api`: most requests name a photo, device or upload that exists."""
+"""Hooks for schemathesis in `scripts/testing/fuzz-api`: most requests name a photo, device or upload that exists."""
 
 import json
 import os

@@ -76,7 +76,7 @@ def resnet(content: bytes) -> bytes:
             last = bottleneck(last, f"layer{layer}.{block}", stride=2 if layer > 1 and block == 0 else 1)
     features = graph.add("Flatten", graph.add("GlobalAveragePool", last))
     # Some features are high in every picture. Without their mean, unrelated pictures have a similarity near 0.
-    mean = np.loadtxt(Path(__file__).with_name("models_resnet_mean.txt")).ravel() / 1000
+    mean = np.loadtxt(Path(__file__).with_name("resnet_mean.txt")).ravel() / 1000
     graph.add("Sub", features, graph.constant(mean.astype(np.float32)), name="features")
     classifier = graph.weights(tensors["fc.weight"]), graph.constant(tensors["fc.bias"])
     graph.add("Gemm", features, *classifier, transB=1, name="logits")
