@@ -1,9 +1,9 @@
 //! The household's secrets, such as the hash of its password, the key of its certificates, and its webhooks. They are a
 //! map from names to texts, which all devices share.
 //!
-//! The ledger is copied to backups and never forgets. If the secrets were in it, whoever found an old backup disk would
-//! have the certificate's key. So each device keeps them in a file, and the worker `Fetching` merges the files of the
-//! other members into it over TLS. The ledger only records that something has changed.
+//! The ledger is copied to backups and never forgets. If the secrets were in the ledger, a person who found an old
+//! backup disk would have the certificate's key. So each device keeps them in a file, and the worker `Fetching` merges
+//! the files of the other members into it over TLS. The ledger only records that something has changed.
 //!
 //! Of two values with one name, the one that was written later wins. A removed secret stays as an entry without a
 //! value. Otherwise a PC that was off would bring the old value back.

@@ -1,5 +1,6 @@
 //! The general errors of the backup feature, with what the user needs to fix them. Failed requests are a
-//! `BackupStoreError` instead, and disks, restores and rehearsals have their own error types.
+//! `BackupStoreError` instead, and disks, restores and rehearsals (tests that a restore would work) have their own
+//! error types.
 
 use kinfolio_backup_store::BackupStoreError;
 use kinfolio_core::error::{Code, FeatureError};

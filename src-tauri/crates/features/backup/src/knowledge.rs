@@ -1,6 +1,6 @@
 //! What this device has found out about the ledger in each backup, saved in `backup-ledgers.json`: its own forks, how
-//! far it has adopted other branches, and how far a rehearsal has come. The file spares requests after a restart. The
-//! names of the fields are its format.
+//! far it has adopted other branches, and how far a rehearsal (a test that a restore would work) has come. The file
+//! spares requests after a restart. The names of the fields are its format.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;

@@ -14,8 +14,8 @@
 //! - If the backup votes, each vote waits until the blocks below it are stored.
 //!
 //! The device saves how far the backup reaches (`segment_position`). It checks the last segment at the start and once
-//! an hour. If that segment is missing, it reports the loss and writes the end again. `rehearsal` checks and repairs
-//! the other segments.
+//! an hour. If that segment is missing, it reports the loss and writes the end again. `rehearsal`, the test that a
+//! restore would work, checks and repairs the other segments.
 
 mod forks;
 mod next_segment;

@@ -33,7 +33,8 @@ kinfolio_messages::messages! {
     COULD_SHOW_MORE = "backup.could_show_more", "changes from {name} could unhide photos or make a link show more";
 }
 
-/// `text` with the `{name}` of a device, which is the sentence of `UNKNOWN_DEVICE` if the device is unknown.
+/// Fills a device's name into the `{name}` of `text`. For an unknown device, `name` is the English sentence of
+/// `UNKNOWN_DEVICE`. That sentence is filled in as a message, so that the UI translates it too.
 pub(crate) fn about_device(text: MessageText, name: &str) -> Message {
     if name == of_branches::UNKNOWN_DEVICE.sentence {
         text.with_part("name", of_branches::UNKNOWN_DEVICE)

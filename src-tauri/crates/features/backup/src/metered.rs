@@ -1,7 +1,7 @@
 //! Which work of the backup waits on a metered network.
 //!
-//! Originals, checkpoints and rehearsals are large, so they wait. Blocks, pending edits and votes go on: they are
-//! small, and an edit that waited could be lost with the laptop.
+//! Originals, checkpoints and rehearsals (tests that a restore would work) are large, so they wait. Blocks, pending
+//! edits and votes go on: they are small, and an edit that waited could be lost with the laptop.
 
 use kinfolio_backup_store::BackupStore;
 use kinfolio_core::tasks::power::Work;

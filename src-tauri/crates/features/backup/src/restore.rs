@@ -8,7 +8,7 @@
 //!
 //! The folder becomes a library only at the very end, so an interrupted restore can simply be repeated. The originals
 //! are downloaded after the library is opened, as on every device that lacks some, and those that somebody opens come
-//! first. The backup of the restore is one of their sources (`origin.rs`).
+//! first. The backup from which the library was restored is one of their sources (`origin.rs`).
 
 mod backup_choice;
 mod catalog;
@@ -61,7 +61,8 @@ pub struct Restored {
     /// Whether its catalogue comes from a checkpoint, which is verified after the library is
     /// opened.
     pub from_checkpoint: bool,
-    /// The time of the newest ledger entry in the backup, in Unix milliseconds.
+    /// The time of the last block of the restored chain, in Unix milliseconds. Salvaged edits may be newer. `None` if
+    /// the ledger's first block is lost.
     pub as_of_ms: Option<i64>,
     /// Descriptions of the other branches of the household's history in the backup.
     pub others: Vec<String>,
@@ -204,8 +205,9 @@ pub async fn restore(
     entries.read_new(&store, true).await?;
     let newest = newest_branch(&store, &entries.epochs, None).await?;
     // `newest.ranges` follows the epochs from the first block to the newest branch. A branch can also begin without an
-    // epoch, as after an old disk image was put back, and a `Fork` entry records that. The restore takes such a branch
-    // only if the next of those epochs continues it.
+    // epoch, as after an old disk image was put back, and a `Fork` entry records that. The restored chain includes such
+    // a branch only if the next of those epochs continues it, for example because `kinfolio devices recover` was later
+    // run on the PC with the old image. Otherwise `salvage` treats that branch like any other branch.
     let ranges = with_forks(&newest.ranges, &entries.forks, |fork, next| {
         next.is_some() && fork.next == next
     });
@@ -253,6 +255,7 @@ pub async fn restore(
     let record = OriginRecord {
         address: store.to_string(),
         epoch_entries,
+        // `Height::MAX` says that the restore has founded a new household, which continues no chain in the backup.
         height: if chain.ranges.is_empty() {
             Height::MAX
         } else {
@@ -355,7 +358,9 @@ pub async fn originals(backup: &Backup, progress: impl Fn(u64, u64)) -> Result<O
     }
 }
 
-/// Gives `store` its keys. Fails if the backup is empty, or if `key` is not the household's recovery key.
+/// Gives `store` its keys. Fails if the backup is empty, or if its encryption marker or its first block shows that
+/// `key` is not the household's recovery key. A backup whose first block is unreadable can pass with a wrong key if the
+/// backup is not encrypted.
 async fn open_with_key(store: BackupStore, key: &RecoveryKey) -> Result<BackupStore> {
     let contents = store.contents().await.map_err(store_error)?;
     let store = store.with_keys(seal_for(key), contents == Contents::Encrypted);

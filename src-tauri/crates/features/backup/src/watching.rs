@@ -21,7 +21,8 @@ use crate::{Backup, original_check, storing};
 /// answer.
 const ANSWER_TIME: Duration = Duration::from_secs(15);
 
-/// The pause between two rounds. Most of them ask nothing of the backup.
+/// The pause between two rounds. While the backup is connected, most rounds send no request to it. A backup that was
+/// not seen for [`SEEN_AGE_MS`] is probed in every round.
 const PAUSE: Duration = Duration::from_secs(600);
 
 /// The backup is probed again when the saved time is this old.
@@ -51,7 +52,8 @@ impl Worker<Backup> for Watching {
     }
 }
 
-/// Finds out what is at the backup's address now, and saves the time if it is the backup.
+/// Finds out what is at the backup's address now, and saves the time if it is the backup. The result is `Lacking` if a
+/// disk or cloud answers but does not have the backup, and `Away` if nothing answers.
 pub(crate) async fn probe(backup: &Backup) -> Presence {
     let found = tokio::time::timeout(ANSWER_TIME, presence(backup)).await;
     let found = found.unwrap_or(Presence::Away);
@@ -89,7 +91,8 @@ async fn presence(backup: &Backup) -> Presence {
 /// proves nothing.
 async fn presence_of(store: &BackupStore) -> Presence {
     match store.contents().await {
-        // A folder with other files than this device has stored there gets no marker.
+        // Only the marker says which of the household's disks a folder is. A folder without a marker does not count
+        // until `disks::ensure_marker` has written one, which happens before originals are stored there.
         Ok(Contents::Plain | Contents::Encrypted) if !store.is_marked() => Presence::Lacking,
         Ok(Contents::Plain | Contents::Encrypted) => Presence::Connected(store.to_string()),
         Ok(Contents::Nothing) | Err(BackupStoreError::NoSuchBucket { .. })

@@ -1,7 +1,8 @@
 //! Gives each file of an export, a ZIP or an updated folder a path that no other file has.
 //!
 //! Cameras repeat names, so a later `IMG_1.JPG` becomes `IMG_1 (2).JPG`. All files of one photo get the same number,
-//! such as `IMG_1 (2).JPG` and `IMG_1 (2).DNG`, because other programs pair them by name.
+//! such as `IMG_1 (2).JPG` and `IMG_1 (2).DNG`, because other programs pair them by name. The exception is two files of
+//! one photo that would have the same name, which get different numbers.
 
 use std::collections::{HashMap, HashSet};
 use std::hash::{DefaultHasher, Hash, Hasher};

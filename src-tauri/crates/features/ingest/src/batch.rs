@@ -21,7 +21,7 @@ const BYTES_MAX: usize = 2 << 20;
 /// The longest time that a record waits for others.
 const WAIT_MAX: Duration = Duration::from_secs(1);
 
-/// Records that wait to be sent together.
+/// Records that wait to be sent together. This is a buffer of the import, and not the ledger's signed batch.
 #[derive(Debug, Default)]
 pub(crate) struct Batch {
     /// The photos whose records are in the batch.

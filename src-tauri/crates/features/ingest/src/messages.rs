@@ -1,4 +1,5 @@
-//! Messages about imported files.
+//! Messages about files, for the receipt of an import, for copying from an Immich server, and for a *check*. A check
+//! answers whether the files of a folder or card can be deleted (`check.rs`).
 
 kinfolio_messages::messages! {
     PURGED = "import.purged", "its original was being purged: import it again";
@@ -10,7 +11,8 @@ kinfolio_messages::messages! {
     DATE_DIFFERS = "import.date_differs", "its date stays as it is here; the file says {told}";
     PLACE_DIFFERS = "import.place_differs", "its place stays as it is here; the file says {told}";
     FIELD_DIFFERS = "import.field_differs", "its field `{field}` stays as it is here; the file says {told}";
-    // Only version 0.4 says this. Its programs may rely on the list of sentences.
+    // Only version 0.4 sends this message. The API's description (`openapi.json`) lists the ids of all messages, and
+    // programs that were written for 0.4 may rely on this id.
     WITHHELD = "import.details_withheld", "its details stay as they are here, because a link would show the photo with the new ones: set them in Kinfolio if you want that";
     HELD = "import.change_held", "a part of its change is held, because a link would show more: apply or discard it under Held changes";
     RETURNS_HIDDEN = "import.returns_hidden", "it was deleted before, and came back hidden because a link would show it: show it again on the page Hidden if visitors may see it";
@@ -19,11 +21,13 @@ kinfolio_messages::messages! {
     UNDEFINED_FIELDS = "import.undefined_fields", "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields";
     NOT_DOWNLOADED = "import.not_downloaded", "it could not be downloaded ({error}): import again, which skips what is here";
     CLOCK = "import.clock_wrong", "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost";
+    // The following messages are the reasons for the verdicts of a check.
     HAS_TWO_COPIES = "import.has_two_copies", "it has a second copy";
     SECOND_ON_DEVICE = "import.second_on_device", "its second copy is on {device}, which was last seen on {day}";
     SECOND_IN_BACKUP = "import.second_in_backup", "its second copy is in the backup, which was last seen on {day}";
     DEVICE_OVERDUE = "import.device_overdue", "a copy is on {device}, which was not seen since {day}: start Kinfolio there, and check again";
     BACKUP_OVERDUE = "import.backup_overdue", "a copy is in the backup, which was not seen since {day}: connect it, and check again";
+    // A disk or cloud answers at the backup's address, but does not have the backup.
     BACKUP_LACKING = "import.backup_lacking", "the backup is not on the disk or in the cloud that is in its place: connect the right disk, or start a new backup there";
     NOT_IN_BACKUP = "import.not_in_backup", "its copy in the backup is missing or damaged: leave Kinfolio running until it is stored again, and check again";
     SAME_DISK = "import.same_disk", "its copy in the backup may be on the same disk as the other one: put the backup on another disk";
@@ -38,6 +42,7 @@ kinfolio_messages::messages! {
     NO_FILES = "import.no_files", "this folder has no files: connect its disk, or check without it";
     IN_TRASH = "import.in_trash", "its photo is in the trash";
     REPLACED = "import.replaced", "it was tidied up as a copy, and the better photo is safe";
+    // The next four messages are about copying from an Immich server.
     OF_PARTNER = "import.of_partner", "it belongs to another account: import it with the key of that account";
     NOT_PERMITTED = "import.not_permitted", "some details are missing, because the key lacks the permission {permission}: add it, and import again";
     NOT_COUNTED = "import.not_counted", "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics";

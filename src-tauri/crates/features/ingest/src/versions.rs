@@ -11,19 +11,27 @@
 //! - The photo's file was moved or renamed: it is gone from its path, or from the folder that is imported.
 //! - The photo's file is in place on a disk that is not connected, and the name and folder are the same.
 //!
-//! In the first case `core/replacement.rs` says what the new file is. In the other cases the file must have the same
-//! picture data. An equal picture from anywhere else is another photo.
+//! In all cases `core/replacement.rs` says what the new file is. Only in the first case can a file with an edited
+//! picture be a version. In the other cases the file must have the same picture data. An equal picture from anywhere
+//! else is another photo.
 //!
 //! Some files that are no versions still inherit the state of a photo:
 //!
 //! - An equal picture from elsewhere is hidden if that photo is. In a watched folder it also follows that photo into
 //!   the trash, and is left out if that photo was purged.
-//! - In a watched or followed folder, a file with the name and capture time of a hidden photo is hidden.
-//! - Below the feature level of its kind of version, a changed file is a new photo that is hidden, archived or trashed
-//!   if the earlier photo is. A device with an older release and without a vote shows each version as a photo.
+//! - In a watched folder, which includes a folder in place whose new photos are added automatically, a file with the
+//!   name and capture time of a hidden photo is hidden.
+//! - While the household's feature level is too low for a version, a changed file is a new photo that is hidden,
+//!   archived or trashed if the earlier photo is. A file with new metadata needs `FeatureLevel::VERSIONS`. A file with
+//!   an edited picture, or from a phone, needs `FeatureLevel::EDITED_VERSIONS`.
+//!
+//! The feature level waits only for voters. So an observer may still run a release that knows no versions, and that
+//! observer shows each version as a photo.
 //!
 //! A picture of one colour must also have the same capture time to be a version, unless it has stayed at its path and
-//! is not in a `DCIM` folder. Everything here blocks.
+//! is not in a `DCIM` folder.
+//!
+//! The functions of this module read from the disk, and block the calling thread.
 
 use std::collections::HashSet;
 use std::path::Path;
@@ -424,8 +432,12 @@ fn has_moved_nearby(ingest: &Ingest, photo: &PhotoFile, file: &ArrivedFile<'_>) 
     Ok(is_in_import || file.is_automatic && is_on_same_disk())
 }
 
-/// Whether the ledger has ever had values with this `fingerprint` for a photo. If not, they are from the sidecar of a
-/// second copy, which never had the values that are in the ledger.
+/// Whether the ledger has ever had values with this `fingerprint` for a photo. The caller passes the values that a
+/// sidecar had when it was last read.
+///
+/// For example, a photo is in two folders with a sidecar in each, and the ledger has its tags from the first sidecar.
+/// The result is false for the second sidecar. When that sidecar changes, the caller keeps the tags that it lacks,
+/// because nobody has removed them from it.
 pub(crate) fn has_had_values(view: &View, earlier: &EarlierFile, fingerprint: u64) -> Result<bool> {
     let mut all = Vec::from_iter(earlier.contents.iter().map(|all| all.values.clone()));
     for entry in view.history(&earlier.photo.id)? {

@@ -3,8 +3,9 @@
 //! Each folder has a task that asks a `Scanner` for new files and imports them. The list of folders is a file on this
 //! device, because paths mean nothing on other devices.
 //!
-//! A followed folder in place is watched too. `core/stores/in_place.rs` keeps which of those are followed and where
-//! they are now. The list here repeats that, so that older releases can read it.
+//! A folder in place is *followed* if its new photos are added automatically. Such a folder is watched too.
+//! `core/stores/in_place.rs` keeps which of those are followed and where they are now. The list here repeats that, so
+//! that older releases can read it.
 //!
 //! Other watched folders have their new files copied, but files that are in place already stay there. The status names
 //! the first 1,000 files that are left out or unreadable, and a hidden folder or a trash counts as one file. The API

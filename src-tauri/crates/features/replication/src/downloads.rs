@@ -120,7 +120,7 @@ pub(crate) struct Downloads {
     pending_cursor: Cursor,
     /// The originals of pending photos that are here and are not recorded in the ledger yet.
     unrecorded_pending: Vec<FileHash>,
-    /// The originals that are skipped on purpose: overwritten versions, and those in `held_back`. A report about their
+    /// The originals that are skipped on purpose: needless versions, and those in `held_back`. A report about their
     /// blocks has to name them as exceptions.
     skipped: Vec<FileHash>,
     /// The originals that wait until a person says where their folder in place is. They are downloaded after all if no
@@ -320,9 +320,8 @@ impl Downloads {
         }
     }
 
-    /// Removes from `missing` what must not be downloaded. Purged photos and originals in place are forgotten. Versions
-    /// that nobody needs go to `skipped`. Originals whose folder in place is being asked for go to `held_back` and
-    /// `skipped`.
+    /// Removes from `missing` what must not be downloaded. Purged photos and originals in place are forgotten. Needless
+    /// versions go to `skipped`. Originals whose folder in place is being asked for go to `held_back` and `skipped`.
     async fn set_aside_unwanted(&mut self, replication: &Replication) -> Result<()> {
         // A person may have answered since the last round, so the held back originals are judged again.
         let was_held_back = BTreeSet::from_iter(self.held_back.keys().copied());

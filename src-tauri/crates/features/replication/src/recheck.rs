@@ -5,7 +5,7 @@
 //! ledger records it as lost. Otherwise the status would call the photo safe, and another PC might rely on a copy that
 //! does not exist. The download is repeated with growing pauses, and a recovered copy is recorded again.
 //!
-//! Reports from a short period are checked together and recorded in one edit.
+//! Reports from a short period are checked together, so that one edit can record many copies.
 
 use std::collections::{BTreeSet, HashSet};
 use std::time::Duration;
@@ -44,8 +44,8 @@ pub(crate) struct Repairing {
     /// The suspects that are not settled yet. `None` before the first round.
     unsettled: Option<Suspects>,
     /// When downloading the unsettled originals last failed, and the pause that follows. A failed download makes its
-    /// sources report their own copies. Without this pause, two devices that both lack an original would keep each
-    /// other downloading it.
+    /// sources report their own copies as suspect. Without this pause, two devices that both lack an original would
+    /// keep each other downloading it.
     backoff: Option<(Instant, Duration)>,
 }
 
@@ -139,6 +139,7 @@ impl Suspects {
     ) -> Result<()> {
         let mut lost = Vec::new();
         let mut recovered = Vec::new();
+        // These originals are not downloaded until a person has said where the folders in place of a lost PC are.
         let held_back = if self.here.is_empty() {
             HashSet::new()
         } else {

@@ -1,8 +1,12 @@
-//! Repairs the files of the ledger in the backup, for a rehearsal. Each file has a first copy and a spare. A missing or
-//! damaged copy is written again from the intact copy, or else from this device's chain.
+//! Repairs the files of the ledger in the backup. This is a step of a *rehearsal*, the test that a restore would work,
+//! which runs with each scrub and on request.
+//!
+//! Each file has a first copy and a spare. A missing or damaged copy is written again from the intact copy, or else
+//! from this device's chain.
 //!
 //! A repair must not destroy blocks that exist only in the backup. So a segment is not rebuilt if this device lacks its
-//! blocks, and a file that merely cannot be read is not rebuilt if it may hold another branch.
+//! blocks, and a file that merely cannot be read is not rebuilt if it may hold another branch. But if one copy of a
+//! file is intact, that copy also replaces the copies that cannot be read.
 
 use bytes::Bytes;
 use kinfolio_backup_branches::segments::{decode, intact_copies, next_existing};
@@ -228,11 +232,13 @@ async fn rebuild_segment(
     if is_missing && later == number {
         return Ok(None);
     }
-    // Of several bad segments in a row, the first one may take all blocks. The others repeat the last block.
+    // If several segments in a row are bad, nothing says where each of them ended. So the first one may take all their
+    // blocks. The others then repeat the last block, so that no segment number is missing.
     let last = end.map(|end| end.saturating_sub(1).max(range.from));
     let to = [range.to, last].into_iter().flatten().min();
     let tip = backup.node().tip().height;
-    // Without a majority or a record of its own, this device cannot rule out that the file had blocks that it lacks.
+    // The file may have had blocks above this device's tip. This device can rule that out only if it reaches a
+    // majority, or if its saved progress includes this segment.
     let is_own = backup.node().status().quorum
         || saved_progress(backup, store, range).is_some_and(|saved| saved.last_segment >= number);
     let from = match to {

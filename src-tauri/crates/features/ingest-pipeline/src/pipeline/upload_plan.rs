@@ -21,9 +21,9 @@ pub struct PlannedUpload {
     pub file: usize,
     /// Its XMP sidecar.
     pub xmp: Option<usize>,
-    /// The JSON of an export about it.
+    /// The JSON file about the photo, from the export of another service such as Google Takeout.
     pub json: Option<usize>,
-    /// The JSON of an export about its album.
+    /// The JSON file about the photo's album, from such an export.
     pub album: Option<usize>,
 }
 

@@ -56,8 +56,8 @@ impl<'a> Folders<'a> {
         folders
     }
 
-    /// Whether an import leaves this file out: an auxiliary file beside its video or photo, or the JSON about a folder
-    /// such as `Photos from 2019`.
+    /// Whether an import leaves this file out: an auxiliary file such as Sony's `C0001M01.XML` beside its video or
+    /// photo, or the JSON about a folder such as `Photos from 2019`.
     pub(crate) fn is_left_out(&self, path: &Path) -> bool {
         let folder = folder_of(path);
         let is_auxiliary =

@@ -1,9 +1,9 @@
 //! A worker that checks where the folders in place are, and passes each change on to the watched folders and the
 //! ledger.
 //!
-//! For example, when a disk returns under another drive letter, its followed folder has to be watched at the new path.
-//! This worker looks only at folders, so it can run far more often than the worker in `in_place.rs`, which looks at
-//! every file.
+//! For example, a folder in place is *followed*, which means that its new photos are added automatically. When its disk
+//! returns under another drive letter, the folder has to be watched at the new path. This worker looks only at folders,
+//! so it can run far more often than the worker in `in_place.rs`, which looks at every file.
 
 use std::time::Duration;
 

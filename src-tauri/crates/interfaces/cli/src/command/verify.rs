@@ -1,5 +1,5 @@
-//! `kinfolio verify`: checks the chain and the originals. It writes nothing and needs no node. With `--backup` it
-//! rehearses a restore instead.
+//! `kinfolio verify`: checks the chain and the originals. It writes nothing and needs no node. With `--backup` it tests
+//! instead that a restore would work, and repairs the backup.
 
 use std::collections::BTreeSet;
 use std::path::Path;

@@ -2,9 +2,13 @@
 //! call this.
 //!
 //! A block accepts a batch only from a member, only in the order of its author's sequence numbers, and only if the
-//! chain has reached the batch's base. A batch that breaks one of these rules would make the whole block invalid. So it
-//! waits, is left out, or is *adopted*: this device signs a copy with the same edits. For example, a PC has carried the
-//! pending tags of a laptop that was removed since. The tags enter the chain as the PC's copy.
+//! chain has reached the batch's *base*, which is the height that its author had seen. A batch that breaks one of these
+//! rules would make the whole block invalid. So it waits, is left out, or is *adopted*: this device signs a copy with
+//! the same edits. For example, a PC has *carried* the pending tags of a laptop, which means that the PC took them from
+//! a bundle and stored them. The laptop was removed since. The tags enter the chain as the PC's copy.
+//!
+//! This device is *responsible* for getting these batches into the chain: its own, those that it carries, and those
+//! that it brought from another branch.
 //!
 //! Whatever builds on a batch that waits has to wait too, so that the order of `mempool/order.rs` is kept.
 
@@ -60,8 +64,11 @@ impl<S: Store> Engine<S> {
             .any(|entry| can_enter(self.eligibility(entry, &Chosen::default())))
     }
 
-    /// Whether the next batch for which this device is responsible is based on a higher block than the chain has, and
-    /// higher than the state that users see here.
+    /// Whether the next batch for which this device is responsible is based on a higher block than the chain has.
+    /// `grow_chain_for_pending` then makes the chain longer.
+    ///
+    /// A new device shows a checkpoint at `shown_height` while it still downloads the chain. A batch that is based on
+    /// at most that height does not count, because the download will reach its base.
     pub(super) fn has_edits_ahead(&self) -> bool {
         self.mempool.heads().any(|entry| {
             entry.is_assigned()
@@ -188,10 +195,12 @@ impl<S: Store> Engine<S> {
 
     /// Whether a carried batch may enter the chain with all the rights of its author. It may not if its author is being
     /// removed, if it was signed before the last epoch, or if it changes the members while its author is out of reach.
+    /// This device's own batches always may, unless they change the members.
     fn may_enter_unchanged(&self, batch: &Summary) -> bool {
         let device = batch.range.author.device;
         if device == self.me.device && !batch.changes_members {
-            // A copy would leave a gap before this device's later batches, which the device may never have lost.
+            // This device has got its own batch back from a bundle, and may still have its later batches. A copy does
+            // not advance the sequence number that the chain expects, so those batches would wait behind a gap.
             return true;
         }
         let is_in_reach = device == self.me.device || self.peers.has_greeted(device);

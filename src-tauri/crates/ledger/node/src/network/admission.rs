@@ -1,7 +1,9 @@
 //! Decides which devices may connect: the members, except those that a person has banned here.
 //!
 //! A ban takes effect at once, whereas a removal needs a majority. So a stolen laptop is locked out of this PC even
-//! while its removal is still pending.
+//! while its removal is still pending. The node keeps a ban only in memory, and `library/household/removal.rs` sets it.
+//!
+//! This admission of devices is unrelated to the admission of imported files.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -1,4 +1,5 @@
-//! The names of all files and folders inside a library ([`Layout`]), and the default location of a library.
+//! The names of most files and folders inside a library ([`Layout`]), and the default location of a library. Other
+//! crates name some entries themselves, such as `blobs`, `thumbs`, `identity` and `backup.json`.
 //!
 //! These names are a stored format, so some keep older words, such as `bucket` for the backup and `thumbs` for
 //! previews. Nothing here writes to the disk, except `Layout::set_aside`.
@@ -86,7 +87,8 @@ paths! {
     pub damaged_files = "damaged-files";
     /// Copies of the files in place that no backup and no other device has yet.
     pub temporary_copies = "temporary-copies";
-    /// For how many new versions people have allowed the backup.
+    /// How many new versions of files people have allowed to be stored in the backup. A person is asked first if a
+    /// program has changed many files, because their versions could double the backup's size and cost.
     pub versions_allowed = "versions-allowed.json";
     /// The journals of unfinished imports.
     pub imports = "imports";
@@ -114,7 +116,8 @@ paths! {
     pub held_purges = "purges.json";
     /// Removals of devices that were begun here and are not finished.
     pub removals = "removals.json";
-    /// The entries that distinguish a lost small file from a file that was never written. See `small_files`.
+    /// An entry for each small file whose loss matters, which distinguishes a lost file from one that was never
+    /// written. Many entries are full copies, including that of the credentials for clouds. See `small_files`.
     pub(crate) spare = "spare";
     /// The progress of the latest scrub.
     pub scrub = "scrub.json";
@@ -124,7 +127,7 @@ paths! {
     pub dragged = "dragged";
     /// Temporary files. They are deleted when the library is opened.
     pub scratch = "scratch";
-    /// The files in the inboxes of phones that are no photos.
+    /// The files other than photos that phones have put into their inboxes.
     pub inboxes = "inbox";
     /// The folders that this device watches, and the files that it has seen in them.
     pub watched = "watched";
@@ -215,8 +218,8 @@ impl Layout {
         self.root.join("thumbs").join(format!("gathered-{what}"))
     }
 
-    /// Renames the folder of a closed library to `NAME-until-DATE`, and creates an empty folder for a new library in
-    /// its place. Returns the new path of the old library.
+    /// Renames the folder of a closed library to `NAME-until-DATE-TIME`, and creates an empty folder for a new library
+    /// in its place. Returns the new path of the old library.
     ///
     /// # Errors
     /// The folder cannot be renamed.

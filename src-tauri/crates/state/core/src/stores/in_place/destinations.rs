@@ -1,5 +1,5 @@
 //! Tracks the *destinations* of a followed folder: the folders that its files have moved to, and that are not followed
-//! themselves.
+//! themselves. A folder in place is *followed* if its new photos are added automatically.
 //!
 //! A family that has moved *Norway* to another disk puts its next photos of Norway there, and those would silently stay
 //! out of the library. But that folder may have private files too, so a person is asked before it is followed. Each

@@ -4,7 +4,8 @@
 //! The state distinguishes a folder that is only *away*, such as one on an unplugged USB disk, from a folder that is
 //! *missing* from its connected disk. An away folder is normal, and raises no question for 90 days. A missing folder is
 //! always a question, because its photos may exist nowhere else, and new photos may be arriving at its new location.
-//! All of the status comes from this one function, so it cannot be green while a followed folder is lost.
+//! All of the status comes from this one function, so it cannot be green while a followed folder (one whose new photos
+//! are added automatically) is lost.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
