@@ -39,7 +39,7 @@
   /** Nothing of the library stays in the page. */
   async function signOut() {
     await access.signOut();
-    await connection.offline.wipe().finally(() => location.reload());
+    await connection.offline.deleteCopyAndChoices().finally(() => location.reload());
   }
 </script>
 

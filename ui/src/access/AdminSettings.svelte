@@ -21,7 +21,7 @@
   async function signOutAll() {
     await access.signOutAll();
     if (desktop) notices.notify(t('access.everywhere.done'), 'done');
-    else await connection.offline.wipe().finally(() => location.reload());
+    else await connection.offline.deleteCopyAndChoices().finally(() => location.reload());
   }
 
   async function renew() {

@@ -168,7 +168,7 @@ export class Connection {
   /** A browser that may not use the library keeps none of its photos. */
   private async signOut(): Promise<void> {
     if (this.offline.asOf !== null || this.offline.mayHaveCopy || this.offline.keeps)
-      await this.offline.wipe().catch(() => undefined);
+      await this.offline.deleteCopyAndChoices().catch(() => undefined);
     this.phase = 'sign-in';
   }
 

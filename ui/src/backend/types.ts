@@ -23,7 +23,7 @@ export type {
   AlbumBody as Album,
   AlbumStop,
   AlikeBody as AlikePage,
-  BucketBody as BucketState,
+  BucketBody as BackupState,
   DiskBody as BackupDisk,
   AbsentBody as Absent,
   HeldBody as HeldChange,

@@ -2,7 +2,7 @@
   import { getHousehold } from '../app/parts';
   import type { BackupDisk } from '../backend/types';
   import { t } from '../i18n/i18n';
-  import { diskName } from './bucket';
+  import { diskName } from './backup';
   import { ago } from './device';
 
   interface Props {

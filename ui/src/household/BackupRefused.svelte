@@ -1,14 +1,14 @@
 <script lang="ts">
   import { getConnection, getHousehold } from '../app/parts';
-  import type { BackupDisk, BucketState, HouseholdSettingsChange } from '../backend/types';
+  import type { BackupDisk, BackupState, HouseholdSettingsChange } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import { t } from '../i18n/i18n';
-  import { diskName, isNewDisk } from './bucket';
+  import { diskName, isNewDisk } from './backup';
   import { whyNot } from './household-state.svelte';
 
   interface Props {
-    bucket: BucketState;
-    refused: NonNullable<BucketState['refused']>;
+    bucket: BackupState;
+    refused: NonNullable<BackupState['refused']>;
     /** Asks before originals are given up that only this disk has. */
     onreplace: (old: BackupDisk) => void;
   }

@@ -1,14 +1,14 @@
 <script lang="ts">
   import { getHousehold } from '../app/parts';
   import { codeOf, messageOf } from '../backend/backend';
-  import type { BucketState, Rehearsal } from '../backend/types';
+  import type { BackupState, Rehearsal } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { isFolder } from './bucket';
+  import { isFolder } from './backup';
   import { withShownAddress } from './location.svelte';
 
   interface Props {
-    bucket: BucketState;
+    bucket: BackupState;
   }
 
   const { bucket }: Props = $props();

@@ -17,8 +17,8 @@
   import Attention from './Attention.svelte';
   import StartOver from './StartOver.svelte';
   import StartOverSettings from './StartOverSettings.svelte';
-  import BucketCard from './BucketCard.svelte';
-  import BucketDialog from './BucketDialog.svelte';
+  import BackupCard from './BackupCard.svelte';
+  import BackupDialog from './BackupDialog.svelte';
   import CredentialsDialog from './CredentialsDialog.svelte';
   import ConflictsLine from './ConflictsLine.svelte';
   import DamagedFiles from './DamagedFiles.svelte';
@@ -218,7 +218,7 @@
       {/each}
       {#if settings.shared && settings.bucket}
         <li bind:this={backup}>
-          <BucketCard
+          <BackupCard
             shared={settings.shared}
             bucket={settings.bucket}
             isWriter={isMember && !ledger.restored && may('POST /api/v1/backup/rehearsal')}
@@ -272,7 +272,7 @@
       <SharedSettings
         shared={settings.shared}
         may={isMember}
-        onbucket={() => (asking = 'bucket')}
+        onbackup={() => (asking = 'bucket')}
         onkey={() => (asking = 'key')}
       >
         {#if transfers && !isCopying}<Transfers {transfers} />{/if}
@@ -291,7 +291,7 @@
   <AddDevice resumes={adding === 'resumed'} {phones} onclose={() => (adding = null)} />
 {/if}
 {#if asking === 'bucket' && settings.shared}
-  <BucketDialog shared={settings.shared} onclose={() => (asking = null)} />
+  <BackupDialog shared={settings.shared} onclose={() => (asking = null)} />
 {/if}
 {#if asking === 'credentials' && settings.bucket?.bucket}
   <CredentialsDialog address={settings.bucket.bucket} onclose={() => (asking = null)} />

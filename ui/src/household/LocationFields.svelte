@@ -1,7 +1,7 @@
 <script lang="ts">
   import Choices from '../design/Choices.svelte';
   import { t } from '../i18n/i18n';
-  import { ADDRESS_TYPED_MAX } from './bucket';
+  import { ADDRESS_TYPED_MAX } from './backup';
   import CloudFields from './CloudFields.svelte';
   import FolderFields from './FolderFields.svelte';
   import { KINDS, type LocationForm } from './location.svelte';

@@ -4,7 +4,7 @@
   import type { Ledger, Member } from '../backend/types';
   import Confirm from '../design/Confirm.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { standing } from './bucket';
+  import { standing } from './backup';
   import { awayFrom } from './copies';
   import { ago, mayBeGone, progress, shortName } from './device';
   import { whyNot } from './household-state.svelte';

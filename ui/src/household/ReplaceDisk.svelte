@@ -3,7 +3,7 @@
   import type { BackupDisk } from '../backend/types';
   import Confirm from '../design/Confirm.svelte';
   import { t } from '../i18n/i18n';
-  import { diskName } from './bucket';
+  import { diskName } from './backup';
   import { whyNot } from './household-state.svelte';
 
   interface Props {

@@ -38,7 +38,7 @@
   /** Whether an earlier page started this restore. This page then has to read the result. */
   let taken = $state(false);
   let stopping = $state(false);
-  let bucketField = $state<LocationFields>();
+  let backupField = $state<LocationFields>();
   let keyField = $state<HTMLTextAreaElement>();
   let deviceField = $state<DeviceField>();
 
@@ -53,7 +53,7 @@
   });
 
   onMount(() => {
-    bucketField?.focus();
+    backupField?.focus();
     void look();
     const looking = setInterval(() => {
       if (busy) void look();
@@ -144,7 +144,7 @@
     fault = { at, message };
     // The fields reappear once the restore has stopped.
     await tick();
-    ({ bucket: bucketField, key: keyField, device: deviceField })[at]?.focus();
+    ({ bucket: backupField, key: keyField, device: deviceField })[at]?.focus();
   }
 
   function told(now: RestoreProgress | null): string {
@@ -163,7 +163,7 @@
     </div>
   {:else}
     <LocationFields
-      bind:this={bucketField}
+      bind:this={backupField}
       bind:form
       token={household.token}
       restoring

@@ -4,7 +4,7 @@
   import ConflictingValues from '../design/ConflictingValues.svelte';
   import { deviceName } from '../history/change-texts';
   import { t, texts } from '../i18n/i18n';
-  import { interval, NEVER } from './bucket';
+  import { interval, NEVER } from './backup';
   import { placed, shortName } from './device';
   import { whyNot } from './household-state.svelte';
 

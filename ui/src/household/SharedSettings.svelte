@@ -6,7 +6,7 @@
   import Fold from '../settings/Fold.svelte';
   import Row from '../settings/Row.svelte';
   import Section from '../settings/Section.svelte';
-  import { interval, intervals, NEVER, offlineLimits, timeZones } from './bucket';
+  import { interval, intervals, NEVER, offlineLimits, timeZones } from './backup';
   import { whyNot } from './household-state.svelte';
   import { shownAddress } from './location.svelte';
   import { majority } from './members';
@@ -15,13 +15,13 @@
     shared: HouseholdSettings;
     /** Whether this device can change settings. */
     may: boolean;
-    onbucket: () => void;
+    onbackup: () => void;
     onkey: () => void;
     /** More under “Advanced”. */
     children: Snippet;
   }
 
-  const { shared, may, onbucket, onkey, children }: Props = $props();
+  const { shared, may, onbackup, onkey, children }: Props = $props();
 
   const connection = getConnection();
   const household = getHousehold();
@@ -153,7 +153,7 @@
         </p>
       {/snippet}
       {#if may}
-        <button class="button" data-testid="change-bucket" onclick={onbucket}>
+        <button class="button" data-testid="change-bucket" onclick={onbackup}>
           {t(shared.bucket ? 'settings.change' : 'settings.bucket.set')}
         </button>
       {/if}

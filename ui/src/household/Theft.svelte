@@ -8,7 +8,7 @@
   import Confirm from '../design/Confirm.svelte';
   import CopyField from '../design/CopyField.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { isFolder } from './bucket';
+  import { isFolder } from './backup';
   import RecoveryKeyDialog from './RecoveryKeyDialog.svelte';
 
   interface Props {

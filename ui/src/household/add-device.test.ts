@@ -148,7 +148,7 @@ describe('someone who can only look', () => {
     const backend = scriptedBackend({ devices: 2, desktop: false });
     const may = READING.filter((request) => !/phones|invitations|theft|tokens/.test(request));
     backend.access.session.mockResolvedValue({ scope: 'read', signed_in: true, has_password: true, may });
-    backend.setBucket('s3://home');
+    backend.setBackup('s3://home');
     const { browsing } = await open(backend);
     await click('ledger-line');
     await screen.findByTestId('bucket-card');

@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/sv
 import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
-import type { BucketState, Ledger, Remark } from '../backend/types';
+import type { BackupState, Ledger, Remark } from '../backend/types';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
@@ -25,11 +25,11 @@ const click = async (testid: string) => fireEvent.click(await screen.findByTestI
 const untilSaid = (testid: string, words: string) => waitFor(() => expect(text(testid)).toContain(words));
 
 async function open(
-  bucket: Partial<BucketState> | null,
+  bucket: Partial<BackupState> | null,
   status: Partial<Ledger> = {},
 ): Promise<ScriptedBackend> {
   const backend = scriptedBackend({ photos: 12 });
-  if (bucket) backend.setBucket(bucket.bucket ?? USB, bucket);
+  if (bucket) backend.setBackup(bucket.bucket ?? USB, bucket);
   backend.setStatus({ safety: { photos: 12, safe: 12, one_copy: 0, lost: 0 }, ...status });
   app = new App(backend);
   render(Root, { app });
@@ -54,7 +54,7 @@ describe('a test of the backup', () => {
     await click('backup-test');
     expect(text('backup-test-result')).toContain('can take a few minutes');
     expect(screen.getByTestId('backup-test')).toHaveProperty('disabled', true);
-    backend.setBucket(USB, { rehearsed_at: new Date(Date.now() - 3 * 86_500_000).toISOString() });
+    backend.setBackup(USB, { rehearsed_at: new Date(Date.now() - 3 * 86_500_000).toISOString() });
     finish();
     await untilSaid('backup-test-result', 'The backup works');
     expect(text('backup-test-result')).toContain('2 damaged or missing files were repaired');
@@ -109,7 +109,7 @@ describe('a new disk', () => {
     const backend = await open({ ...connected, disks });
     expect(text('household')).not.toContain('kinfolio household');
     expect(await faults()).toEqual([]);
-    onNext(backend.changeHouseholdSettings, () => backend.setBucket(USB));
+    onNext(backend.changeHouseholdSettings, () => backend.setBackup(USB));
     await fireEvent.click(screen.getByRole('button', { name }));
     await expectSent(backend.changeHouseholdSettings, change);
     await waitFor(() => expect(screen.queryByTestId('disk-new')).toBeNull());

@@ -4,7 +4,7 @@ import { App } from '../app/app';
 import type { Member } from '../backend/types';
 import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
-import { aBucket, aLedger, aMember, deviceId } from '../testing/fixtures';
+import { aBackup, aLedger, aMember, deviceId } from '../testing/fixtures';
 import { expectSent } from '../testing/requests';
 import { isSecondCopy } from './copies';
 
@@ -17,7 +17,7 @@ afterEach(() => {
 
 function ledgerOf(devices: Partial<Member>[], bucket: string | null = null) {
   const members = devices.map((device, number) => aMember(number, device));
-  return aLedger({ members, bucket: bucket ? aBucket(bucket) : null });
+  return aLedger({ members, bucket: bucket ? aBackup(bucket) : null });
 }
 
 const all = { placement: 'all' };
@@ -56,7 +56,7 @@ describe("the household's page", () => {
 
   it('tells how many originals would exist once before a device keeps fewer, a bucket or not', async () => {
     const backend = await open([{ ...all, paired_originals: 5 }, all, all]);
-    backend.setBucket('s3://home');
+    backend.setBackup('s3://home');
     await app?.connection.check();
     await keepNone(0);
     expect((await screen.findByTestId('keep-once')).textContent).toContain(

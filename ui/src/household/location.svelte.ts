@@ -1,6 +1,6 @@
 /** What somebody has entered about the place of a backup. */
 import { codeOf } from '../backend/backend';
-import type { BackupLocation, BucketState } from '../backend/types';
+import type { BackupLocation, BackupState } from '../backend/types';
 import { texts } from '../i18n/i18n';
 
 export const KINDS = ['file', 's3', 'az'] as const;
@@ -74,10 +74,10 @@ export function folderName(path: string): string {
 }
 
 /** The library's sentence about a problem of the backup, with the address as the user knows it. */
-export function shownTrouble(state: BucketState): string {
+export function shownTrouble(state: BackupState): string {
   return withShownAddress(texts.capitalised(texts.trouble(state) ?? ''), state);
 }
 
-export function withShownAddress(sentence: string, { bucket }: BucketState): string {
+export function withShownAddress(sentence: string, { bucket }: BackupState): string {
   return bucket ? sentence.replaceAll(bucket, () => shownAddress(bucket)) : sentence;
 }

@@ -102,7 +102,7 @@ describe('a lost majority', () => {
     const backend = await open(false);
     const steps = await backend.theftSteps();
     backend.theftSteps.mockResolvedValue({ ...steps, device: 'Laptop', removing: true, needs_key: true });
-    backend.setBucket('s3://family/photos');
+    backend.setBackup('s3://family/photos');
     await app?.connection.check();
     await screen.findByTestId('theft-cloud');
     expect(screen.queryByTestId('theft-key')).toBeNull();

@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-li
 import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
-import type { BucketState } from '../backend/types';
+import type { BackupState } from '../backend/types';
 import { Root } from '../test-app';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { aRisk, aSummary, atRisk, deviceId, FINISHED_IMPORT } from '../testing/fixtures';
@@ -19,9 +19,9 @@ const text = (testid: string) => screen.getByTestId(testid).textContent;
 const click = async (testid: string) => fireEvent.click(await screen.findByTestId(testid));
 
 /** The household page of two PCs, of which the other is off. */
-async function open(safety = counts(0), bucket?: Partial<BucketState>): Promise<ScriptedBackend> {
+async function open(safety = counts(0), bucket?: Partial<BackupState>): Promise<ScriptedBackend> {
   const backend = scriptedBackend({ photos: 12, devices: 2 });
-  if (bucket) backend.setBucket('file:///usb', bucket);
+  if (bucket) backend.setBackup('file:///usb', bucket);
   backend.setStatus({ safety, only_here: safety.one_copy, quorum: false });
   if (safety.one_copy > 0) backend.status.summary = atRisk();
   backend.setDevice(1, { reachable: false });
@@ -145,7 +145,7 @@ describe('a removed device', () => {
       settle.mockRejectedValueOnce(new BackendError('odd', 'no disk'));
       await click(`late-${answer}`);
       expect((await screen.findByTestId('late-fault')).textContent).toContain('no disk');
-      backend.setBucket('file:///usb', { late: [] });
+      backend.setBackup('file:///usb', { late: [] });
       await click(`late-${answer}`);
       await waitFor(() => expect(screen.queryByTestId('late-changes')).toBeNull());
       expect(settle).toHaveBeenLastCalledWith('ab', answer === 'accept');

@@ -1,13 +1,13 @@
 /** The shared settings of the household, and the status of its bucket on this device. */
 import { messageOf, type Backend } from '../backend/backend';
-import type { HouseholdSettings, HouseholdSettingsChange, BucketState, EditState } from '../backend/types';
+import type { HouseholdSettings, HouseholdSettingsChange, BackupState, EditState } from '../backend/types';
 import type { TokenAgain, TokenSource } from './token.svelte';
 
 export class SettingsState {
   /** Null until they are loaded. */
   shared = $state.raw<HouseholdSettings | null>(null);
   /** Null if no bucket is set. */
-  bucket = $state.raw<BucketState | null>(null);
+  bucket = $state.raw<BackupState | null>(null);
   /** The error if they cannot be loaded. */
   fault = $state<string | null>(null);
 

@@ -2,14 +2,14 @@ import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-li
 import { afterEach, describe, expect, it } from 'vitest';
 import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
-import type { BucketState, HouseholdSettings } from '../backend/types';
+import type { BackupState, HouseholdSettings } from '../backend/types';
 import { Texts } from '../i18n/i18n';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
 import { aFolder } from '../testing/fixtures';
 import { expectSent, onNext } from '../testing/requests';
-import { interval, intervals, standing } from './bucket';
+import { interval, intervals, standing } from './backup';
 import { LocationForm } from './location.svelte';
 import { fileName, grouped } from './recovery-key';
 
@@ -31,8 +31,8 @@ afterEach(() => {
 });
 
 /** Scripts the backup that the library reports after the next change of the settings. */
-function bucketAfterSave(address: string | null, state: Partial<BucketState> = {}): void {
-  onNext(backend.changeHouseholdSettings, () => backend.setBucket(address, state));
+function backupAfterSave(address: string | null, state: Partial<BackupState> = {}): void {
+  onNext(backend.changeHouseholdSettings, () => backend.setBackup(address, state));
 }
 
 const expectSaved = (change: object) =>
@@ -44,12 +44,12 @@ async function chooseSetting(select: HTMLElement, value: string, change: Partial
   await expectSaved(change);
 }
 
-async function setBucket(address: string, state: Partial<BucketState> = {}): Promise<void> {
-  bucketAfterSave(address, state);
-  await submitBucket(address);
+async function setBackup(address: string, state: Partial<BackupState> = {}): Promise<void> {
+  backupAfterSave(address, state);
+  await submitBackup(address);
 }
 
-async function submitBucket(address: string): Promise<void> {
+async function submitBackup(address: string): Promise<void> {
   await fireEvent.click(screen.getByTestId('change-bucket'));
   await fireEvent.input(await screen.findByLabelText('Backup folder'), {
     target: { value: address },
@@ -102,7 +102,7 @@ describe('a device card', () => {
 });
 
 describe('the bucket', () => {
-  const told: BucketState = {
+  const told: BackupState = {
     bucket: 's3://a',
     encrypted: false,
     votes: false,
@@ -110,7 +110,7 @@ describe('the bucket', () => {
     stored: 0,
     failed: 0,
   };
-  const STANDINGS: [Partial<BucketState>, string][] = [
+  const STANDINGS: [Partial<BackupState>, string][] = [
     [{}, 'looking'],
     [{ blocks: 4, blocks_behind: 0 }, 'well'],
     [{ blocks: 4, blocks_behind: 2 }, 'behind'],
@@ -135,7 +135,7 @@ describe('the bucket', () => {
     });
     expect(screen.getByTestId('bucket-save')).toHaveProperty('disabled', true);
     await fireEvent.click(screen.getByRole('checkbox', { name: /saved the recovery key/ }));
-    bucketAfterSave('s3://home', { encrypted: true });
+    backupAfterSave('s3://home', { encrypted: true });
     await fireEvent.click(screen.getByTestId('bucket-save'));
     const after = await screen.findByTestId('bucket-after');
     await waitFor(() => expect(after.textContent).toMatch(/Backing up to .*s3:\/\/home/));
@@ -150,7 +150,7 @@ describe('the bucket', () => {
 
   it('shows an encryption mismatch beside the checkbox', async () => {
     await openHousehold();
-    await setBucket('s3://home');
+    await setBackup('s3://home');
     await fireEvent.click(await screen.findByTestId('bucket-done'));
     backend.changeHouseholdSettings.mockRejectedValue(
       new BackendError('bucket_plain', 'It is not encrypted.'),
@@ -170,7 +170,7 @@ describe('the bucket', () => {
     backend.changeHouseholdSettings.mockRejectedValue(
       new BackendError('bad_setting', 'begin it with file:///, az:// or s3://'),
     );
-    await submitBucket('ftp://home');
+    await submitBackup('ftp://home');
     const fault = await screen.findByTestId('bucket-fault');
     expect(fault.textContent).toContain('begin it with file:///');
     expect(document.activeElement).toBe(screen.getByLabelText('Backup folder'));
@@ -178,7 +178,7 @@ describe('the bucket', () => {
 
   it('that does not answer is saved, and says what is wrong', async () => {
     await openHousehold();
-    await setBucket('s3://away', { trouble: 'the bucket s3://away does not answer' });
+    await setBackup('s3://away', { trouble: 'the bucket s3://away does not answer' });
     const after = await screen.findByTestId('bucket-after');
     await waitFor(() => expect(after.dataset['standing']).toBe('trouble'));
     expect(after.textContent).toContain('does not answer');
@@ -189,11 +189,11 @@ describe('the bucket', () => {
 
   it('is removed without deleting data', async () => {
     await openHousehold();
-    await setBucket('s3://home');
+    await setBackup('s3://home');
     await fireEvent.click(await screen.findByTestId('bucket-done'));
     await fireEvent.click(screen.getByTestId('change-bucket'));
     expect(screen.getByTestId('bucket-dialog').textContent).toContain('nothing is deleted');
-    bucketAfterSave(null);
+    backupAfterSave(null);
     await fireEvent.click(screen.getByTestId('bucket-none'));
     await waitFor(() => expect(screen.queryByTestId('bucket-dialog')).toBeNull());
     await expectSaved({ bucket: null });
@@ -204,7 +204,7 @@ describe('the bucket', () => {
     await openHousehold({ devices: 2 });
     backend.setDevice(1, { reachable: false });
     backend.changeHouseholdSettings.mockResolvedValue('pending');
-    await submitBucket('s3://home');
+    await submitBackup('s3://home');
     expect((await screen.findByTestId('bucket-after')).textContent).toContain('uses the backup from now on');
   });
 });
@@ -229,7 +229,7 @@ describe('the place of the backup', () => {
       ...aFolder(path),
       on_library_disk: path.startsWith('/home'),
     }));
-    bucketAfterSave('/media/USB/Kinfolio Backup');
+    backupAfterSave('/media/USB/Kinfolio Backup');
     await click('location-choose');
     await screen.findByTestId('location-same-disk');
     await fireEvent.click(screen.getByRole('button', { name: /USB.*2 TB free/ }));
@@ -263,7 +263,7 @@ describe('the place of the backup', () => {
   ])('of %i devices that can vote (%s) is offered the vote: %s', async (devices, canVote, isOffered) => {
     await openHousehold({ devices });
     backend.backup.prepare.mockResolvedValue({ has_backup: false, can_vote: canVote });
-    bucketAfterSave('s3://home');
+    backupAfterSave('s3://home');
     await enterCloud('right');
     await click('bucket-save');
     await screen.findByTestId('bucket-after');
@@ -283,11 +283,11 @@ describe('rotating backup disks', () => {
   it('are listed, and another is added on confirmation', async () => {
     await openHousehold();
     const first = { disk: 'first', here: true, originals: 1204, seen_at: '2026-03-12T08:00:00Z' };
-    await setBucket('file:///media/backup', { blocks: 4, blocks_behind: 0, disks: [first] });
+    await setBackup('file:///media/backup', { blocks: 4, blocks_behind: 0, disks: [first] });
     await fireEvent.click(await screen.findByTestId('bucket-done'));
     expect(screen.queryByTestId('disks')).toBeNull();
 
-    backend.setBucket('file:///media/backup', { disks: [first], refused: 'empty', trouble: 'it is empty' });
+    backend.setBackup('file:///media/backup', { disks: [first], refused: 'empty', trouble: 'it is empty' });
     await app?.household.settings.load();
     const refused = await screen.findByTestId('disk-refused');
     expect(refused.textContent).toContain('Is the backup disk connected?');
@@ -295,7 +295,7 @@ describe('rotating backup disks', () => {
     await fireEvent.click(screen.getByTestId('disk-add'));
     expect(await faults()).toEqual([]);
     const added = { disk: '3f2a91c0', here: true, originals: 0, seen_at: null };
-    bucketAfterSave('file:///media/backup', { disks: [{ ...first, here: false }, added] });
+    backupAfterSave('file:///media/backup', { disks: [{ ...first, here: false }, added] });
     await fireEvent.click(screen.getByTestId('disk-add-now'));
     await expectSaved({ add_disk: true });
     const disks = await screen.findByTestId('disks');
@@ -307,7 +307,7 @@ describe('rotating backup disks', () => {
 
   it('are not overwritten if they belong to another household', async () => {
     await openHousehold();
-    await setBucket('file:///media/backup', { refused: 'other_household' });
+    await setBackup('file:///media/backup', { refused: 'other_household' });
     await fireEvent.click(await screen.findByTestId('bucket-done'));
     expect(await screen.findByTestId('disk-refused')).toBeTruthy();
     expect(screen.queryByTestId('disk-add')).toBeNull();
@@ -318,9 +318,9 @@ describe("the bucket's vote", () => {
   it('is given and taken back, where the bucket can vote', async () => {
     await openHousehold();
     expect(screen.queryByTestId('bucket-vote')).toBeNull();
-    await setBucket('s3://home');
+    await setBackup('s3://home');
     await fireEvent.click(await screen.findByTestId('bucket-done'));
-    bucketAfterSave('s3://home', { votes: true });
+    backupAfterSave('s3://home', { votes: true });
     await fireEvent.click(await screen.findByTestId('bucket-vote'));
     await expectSaved({ bucket_voter: true });
     await waitFor(() =>
@@ -332,7 +332,7 @@ describe("the bucket's vote", () => {
 
   it('cannot be given to a plain folder', async () => {
     await openHousehold();
-    await setBucket('file:///mnt/nas');
+    await setBackup('file:///mnt/nas');
     await fireEvent.click(await screen.findByTestId('bucket-done'));
     expect(screen.queryByTestId('bucket-vote')).toBeNull();
   });

@@ -7,7 +7,7 @@ import { Texts } from '../i18n/i18n';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
-import { aBucket, aLedger, aMember, IMPORT_ROOM } from '../testing/fixtures';
+import { aBackup, aLedger, aMember, IMPORT_ROOM } from '../testing/fixtures';
 import { expectSent } from '../testing/requests';
 import { consequences, noteSetAside } from './start-over';
 
@@ -41,8 +41,8 @@ describe('the warnings before starting over', () => {
     ['photos that are not counted yet', { safety: null }, ['Photos that only this PC has']],
     ['another PC', two, ['Kitchen laptop keeps its library, but is not told']],
     ['changes that wait', { ...two, pending: 3 }, ['Remove Study PC there', 'may not have reached']],
-    ['a backup that has everything', { bucket: aBucket('file:///usb') }, []],
-    ['a backup that is behind', { bucket: aBucket('file:///usb', { waiting: 2 }) }, ['latest photos']],
+    ['a backup that has everything', { bucket: aBackup('file:///usb') }, []],
+    ['a backup that is behind', { bucket: aBackup('file:///usb', { waiting: 2 }) }, ['latest photos']],
     ['the lost PCs of a restored one', { ...two, restored: true }, []],
     ['a PC that only looks at the backup', { ...two, read_only: true, only_here: 12 }, []],
   ];
@@ -57,7 +57,7 @@ describe('the warnings before starting over', () => {
 
 describe('starting over', () => {
   it.each(['settings', 'household'] as const)('is under Advanced on the page %s', async (name) => {
-    const backend = await open({}, { only_here: 12, bucket: aBucket('file:///usb') });
+    const backend = await open({}, { only_here: 12, bucket: aBackup('file:///usb') });
     app?.browsing.show({ name });
     const fold = (await screen.findByTestId(`${name}-advanced`)).parentElement as HTMLElement;
     await fireEvent.click(within(fold).getByTestId('start-over-open'));
@@ -122,7 +122,7 @@ describe('a dropped backup', () => {
   });
 
   it('of this household is no reason to start over', async () => {
-    await drop({ files: 0 }, { bucket: aBucket('file:///media/USB/Kinfolio%20Backup') });
+    await drop({ files: 0 }, { bucket: aBackup('file:///media/USB/Kinfolio%20Backup') });
     expect(text('backup-dropped')).toContain('the backup of this household');
     expect(screen.queryByTestId('backup-dropped-start-over')).toBeNull();
   });

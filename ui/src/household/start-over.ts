@@ -2,7 +2,7 @@
 import type { Ledger } from '../backend/types';
 import type { Texts } from '../i18n/i18n';
 import { read, write } from '../settings/stored';
-import { hasEverything } from './bucket';
+import { hasEverything } from './backup';
 import { devicesOf } from './copies';
 import { spoken } from './device';
 

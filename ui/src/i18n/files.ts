@@ -4,12 +4,15 @@
 export type Text = string | (Partial<Record<Intl.LDMLPluralRule, string>> & { other: string });
 
 /** Texts by their keys. */
-export type Catalogue = Partial<Record<string, Text>>;
+export type Translations = Partial<Record<string, Text>>;
 
 /** These are in the first script: each language's name, and what is shown if the other files cannot be loaded. */
-export const FIRST_FILES = import.meta.glob<Catalogue>('./first/*.json', { import: 'default', eager: true });
+export const FIRST_FILES = import.meta.glob<Translations>('./first/*.json', {
+  import: 'default',
+  eager: true,
+});
 
 /** These are loaded for the user's language only. */
-export const LATER_FILES = import.meta.glob<Catalogue>('./{app,desktop,library}/*.json', {
+export const LATER_FILES = import.meta.glob<Translations>('./{app,desktop,library}/*.json', {
   import: 'default',
 });

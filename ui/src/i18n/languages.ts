@@ -1,9 +1,9 @@
 /** The languages that have translation files, and the texts of each that are loaded so far. */
-import { FIRST_FILES, LATER_FILES, type Catalogue, type Text } from './files';
+import { FIRST_FILES, LATER_FILES, type Translations, type Text } from './files';
 
 const languageOf = (path: string) => path.slice(path.lastIndexOf('/') + 1, -'.json'.length);
 
-const catalogues = new Map<string, Catalogue>(
+const catalogues = new Map<string, Translations>(
   Object.entries(FIRST_FILES).map(([path, catalogue]) => [languageOf(path), catalogue]),
 );
 

@@ -1,8 +1,8 @@
 /** Texts for the pages that are built apart from the app, in the browser's language. It must run on a TV of 2019. */
-import type { Catalogue } from './files';
+import type { Translations } from './files';
 
 /** `files` has the page's texts in all languages, by paths that end like `/de.json`. */
-export function pageTexts<Key extends string>(files: Record<string, Catalogue>) {
+export function pageTexts<Key extends string>(files: Record<string, Translations>) {
   const languageOf = (tag: string) => tag.toLowerCase().replace(/-.*/, '');
   const textsFor = (tag: string) =>
     Object.entries(files).find(([path]) => path.endsWith(`/${languageOf(tag)}.json`))?.[1];

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import description from '../generated/openapi.json';
 import { pseudo } from '../testing/pseudo-language';
-import type { Catalogue, Text } from './files';
+import type { Translations, Text } from './files';
 
-const FILES = import.meta.glob<Catalogue>(['./*/*.json', '!./same-as-english/*'], {
+const FILES = import.meta.glob<Translations>(['./*/*.json', '!./same-as-english/*'], {
   import: 'default',
   eager: true,
 });
@@ -24,7 +24,7 @@ function placeholders(text: Text = ''): string {
 }
 
 /** What is wrong with the translation of one English file. */
-function faults(english: Catalogue, translated: Catalogue, isSame: (key: string) => boolean): string[] {
+function faults(english: Translations, translated: Translations, isSame: (key: string) => boolean): string[] {
   return Object.keys({ ...english, ...translated }).flatMap((key) => {
     const [source, text] = [english[key], translated[key]];
     if (!source) return `${key} is not in English`;

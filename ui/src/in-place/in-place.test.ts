@@ -36,7 +36,7 @@ function answers(): string[] {
 /** A PC whose twelve photos are in these folders and in the backup. */
 function withFolders(folders: FolderInPlace[], options: BackendOptions = {}): ScriptedBackend {
   const backend = scriptedBackend(options);
-  backend.setBucket('file:///usb');
+  backend.setBackup('file:///usb');
   const safety = { photos: 12, safe: 0, one_copy: 12, lost: 0 };
   backend.setStatus({ safety, in_place: 12, in_place_backed_up: 12 });
   backend.setOwnFolders(folders);
@@ -271,7 +271,7 @@ describe('giving a folder up', () => {
 
   it('warns that only previews are left without a backup', async () => {
     const backend = await open([GONE]);
-    backend.setBucket(null);
+    backend.setBackup(null);
     backend.setStatus({});
     await click('folder-give-up');
     await untilSaid('give-up-lost', 'only previews are left');

@@ -4,7 +4,7 @@
   import { messageOf } from '../backend/backend';
   import Choices from '../design/Choices.svelte';
   import FormDialog from '../design/FormDialog.svelte';
-  import { ADDRESS_TYPED_MAX } from '../household/bucket';
+  import { ADDRESS_TYPED_MAX } from '../household/backup';
   import CloudFields from '../household/CloudFields.svelte';
   import { LocationForm } from '../household/location.svelte';
   import { t, texts } from '../i18n/i18n';

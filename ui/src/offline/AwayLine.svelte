@@ -2,7 +2,7 @@
   import { getConnection } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { FROM_PC } from './names';
+  import { FROM_DEVICE } from './names';
 
   const { offline, phone } = getConnection();
 
@@ -25,7 +25,7 @@
   <Icon name="clock" size={14} />
   <p role="status">{sentence}</p>
   {#if offline.isPcOlder}
-    <a href="/?{FROM_PC}" data-testid="open-older">{t('offline.older.open')}</a>
+    <a href="/?{FROM_DEVICE}" data-testid="open-older">{t('offline.older.open')}</a>
   {:else if other}
     <button data-testid="phone-other" onclick={() => location.assign(phone.addressAt(other.url))}>
       {t('offline.other', { device: texts.isolated(other.device ?? other.url) })}

@@ -110,7 +110,7 @@ async function askAlbum(name: string): Promise<Part> {
 }
 
 /** The ids of all photos in the timeline, with requests that version 0.4 answers. */
-export async function askIdsOfOlderPc({ months }: Timeline): Promise<Set<string>> {
+export async function askIdsOfOlderDevice({ months }: Timeline): Promise<Set<string>> {
   const ids = new Set<string>();
   for (const path of [...months.map(({ month }) => `${month}?${WHOLE}`), 'undated?group=true']) {
     for (const { id } of (await get<Month>(`timeline/${path}`)).rows) ids.add(id);

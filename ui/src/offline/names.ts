@@ -16,7 +16,7 @@ export const PICTURES_CACHES = [...'0123456789abcdef'].map((digit) => PICTURES_C
 export const ONLY_STORED = 'stored';
 
 /** A parameter of the app's address. The app then comes from the PC, whichever version that has. */
-export const FROM_PC = 'from-pc';
+export const FROM_DEVICE = 'from-pc';
 
 export const WORKER_PATH = '/worker.js';
 

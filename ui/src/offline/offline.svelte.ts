@@ -10,7 +10,7 @@ import { api } from '../backend/http';
 import { previews } from '../backend/previews.svelte';
 import type { Row, Timeline } from '../backend/types';
 import { t } from '../i18n/i18n';
-import { askChanges, askIdsOfOlderPc, askIndex, askTimeline, Refused, type Changes } from './asking';
+import { askChanges, askIdsOfOlderDevice, askIndex, askTimeline, Refused, type Changes } from './asking';
 import { readContents, readProgress, type Contents, type Progress } from './lists';
 import { isStorageFull } from './pictures';
 import { answerFromCopy, rowFromCopy } from './reading';
@@ -21,7 +21,7 @@ import {
   onDeletedElsewhere,
   readAsOf,
   readChoices,
-  wipe,
+  deleteCopyAndChoices,
   writeAsOf,
   writeChoices,
   type Choices,
@@ -151,15 +151,15 @@ export class Offline {
   }
 
   async choose(change: Partial<Choices>): Promise<void> {
-    if (change.keeps === false) return this.end(() => wipe(false));
+    if (change.keeps === false) return this.end(() => deleteCopyAndChoices(false));
     this.choices = { ...this.choices, ...change };
     writeChoices(this.choices);
     await this.start(this.isOfFamily);
   }
 
   /** Deletes all that this browser has stored. */
-  wipe(): Promise<void> {
-    return this.end(wipe);
+  deleteCopyAndChoices(): Promise<void> {
+    return this.end(deleteCopyAndChoices);
   }
 
   stop(): void {
@@ -276,7 +276,7 @@ export class Offline {
 
   private async compareWithoutIndex(timeline: Timeline): Promise<void> {
     if (!this.contents || timeline.height === this.comparedHeight) return;
-    await this.apply(await limitedTo(await askIdsOfOlderPc(timeline), this.contents));
+    await this.apply(await limitedTo(await askIdsOfOlderDevice(timeline), this.contents));
     this.comparedHeight = timeline.height;
   }
 
@@ -335,7 +335,7 @@ export class Offline {
   /** The phone was removed, or the browser was signed out. The PC's own page says how to go on. */
   private async leaveForGood(): Promise<void> {
     this.stop();
-    await this.forget(wipe);
+    await this.forget(deleteCopyAndChoices);
     location.reload();
   }
 

@@ -60,7 +60,7 @@ export function onDeletedElsewhere(act: () => void): void {
 }
 
 /** Deletes the copy, and the choices too, because they name albums. */
-export function wipe(keeps: Choices['keeps'] = null): Promise<void> {
+export function deleteCopyAndChoices(keeps: Choices['keeps'] = null): Promise<void> {
   writeChoices({ ...USUAL, keeps });
   return deleteCopy();
 }

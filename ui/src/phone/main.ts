@@ -6,7 +6,7 @@
 import '../design/tokens.css';
 import '../design/base.css';
 import { mount } from 'svelte';
-import { readAsOf, wipe } from '../offline/registration';
+import { readAsOf, deleteCopyAndChoices } from '../offline/registration';
 import { read, write } from '../settings/stored';
 import Phone from './Phone.svelte';
 import { Sending } from './sending.svelte';
@@ -28,7 +28,7 @@ const sending = new Sending(token, hosts);
 async function open(): Promise<void> {
   await sending.open();
   // A phone that was removed keeps no photos. A wrong link says nothing about the phone.
-  if (sending.phase === 'unknown') return given ? undefined : wipe();
+  if (sending.phase === 'unknown') return given ? undefined : deleteCopyAndChoices();
   write(LINK_KEY, sending.isFamily ? '' : link);
   if (!sending.isFamily) return;
   if (query.has('send')) history.replaceState(null, '', location.search);

@@ -6,7 +6,7 @@ import { switched } from './phrases';
 import { chipAt, markWrong, type Marked } from './query';
 import { RecentSearches } from './recent.svelte';
 import {
-  begun,
+  withoutUnfinished,
   hasWords,
   isDivided,
   isRanked,
@@ -135,7 +135,7 @@ export class SearchState {
       this.typed = joined(this.chips, typed);
       this.chips = [];
     }
-    if (begun(this.typed) === this.typed) this.follow();
+    if (withoutUnfinished(this.typed) === this.typed) this.follow();
     else this.foresee();
     return undivided ? parts.caret : caret + this.typed.length - typed.length;
   }
@@ -259,7 +259,7 @@ export class SearchState {
   /** Searches the complete part of the query until the rest is complete, or until the user pauses. */
   private foresee(): void {
     clearTimeout(this.debounce);
-    const query = normalised(joined(this.chips, begun(this.typed)));
+    const query = normalised(joined(this.chips, withoutUnfinished(this.typed)));
     this.debounce = setTimeout(() => {
       if (query !== this.found.answered || this.found.fault) void this.ask(query);
       this.debounce = setTimeout(() => void this.run(), UNFINISHED_MS);

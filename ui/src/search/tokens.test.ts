@@ -1,5 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { begun, hasWords, joined, normalised, sameThing, split, termOf, tokenise, written } from './tokens';
+import {
+  withoutUnfinished,
+  hasWords,
+  joined,
+  normalised,
+  sameThing,
+  split,
+  termOf,
+  tokenise,
+  written,
+} from './tokens';
 
 describe('a tokenised query', () => {
   const cases: [string, string][] = [
@@ -170,7 +180,7 @@ describe('an unfinished term', () => {
     ['tag: sea', 'tag: sea'],
   ];
   for (const [query, expected] of cases) {
-    it(`is left out of “${query}”`, () => expect(begun(query)).toBe(expected));
+    it(`is left out of “${query}”`, () => expect(withoutUnfinished(query)).toBe(expected));
   }
 });
 

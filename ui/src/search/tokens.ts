@@ -108,7 +108,7 @@ export function isDivided(query: string, ended = true): boolean {
  * The part of the query that can be searched while the user types. Removes an incomplete term at the end and closes
  * open parentheses.
  */
-export function begun(query: string): string {
+export function withoutUnfinished(query: string): string {
   const tokens = tokenise(query);
   // A space after a value completes it.
   let kept = tokens.length - (hasBeginning(tokens.at(-1)) ? 1 : 0);

@@ -8,7 +8,7 @@ import { rowOf } from '../backend/row';
 import type { Shell } from '../backend/shell';
 import type {
   BackendEvent,
-  BucketState,
+  BackupState,
   FolderInPlace,
   ImportJob,
   Ledger,
@@ -135,10 +135,10 @@ class Script {
     });
   }
 
-  setBucket(address: string | null, fields: Partial<BucketState> = {}): void {
+  setBackup(address: string | null, fields: Partial<BackupState> = {}): void {
     const { encrypted = false, votes = false } = fields;
     this.settings = { ...this.settings, bucket: address, bucket_encrypted: encrypted, bucket_voter: votes };
-    this.status.bucket = address === null ? null : sample.aBucket(address, fields);
+    this.status.bucket = address === null ? null : sample.aBackup(address, fields);
   }
 }
 

@@ -4,7 +4,7 @@ import { rowOf } from '../backend/row';
 import type { DesktopIntegration } from '../backend/shell';
 import type {
   Album,
-  BucketState,
+  BackupState,
   ExportJob,
   Facets,
   FolderInPlace,
@@ -179,7 +179,7 @@ export function aLedger(fields: Partial<Ledger> = {}): Ledger {
   };
 }
 
-export function aBucket(bucket: string, fields: Partial<BucketState> = {}): BucketState {
+export function aBackup(bucket: string, fields: Partial<BackupState> = {}): BackupState {
   const counts = { waiting: 0, stored: 0, failed: 0, blocks: 38, blocks_behind: 0, originals: 1204 };
   return { bucket, encrypted: false, votes: false, ...counts, ...fields };
 }

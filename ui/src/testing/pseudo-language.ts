@@ -1,5 +1,5 @@
 /** A generated language: English in Cyrillic letters. Any Latin word that is still shown has bypassed translation. */
-import type { Catalogue, Text } from '../i18n/files';
+import type { Translations, Text } from '../i18n/files';
 
 /** `Intl` writes the dates and units of this language in Cyrillic too. */
 export const PSEUDO = 'uk';
@@ -13,7 +13,7 @@ function inCyrillic(english: string): string {
 }
 
 /** The pseudo-language's file for an English file. Placeholders stay as they are. */
-export function pseudo(english: Catalogue): Record<string, Text> {
+export function pseudo(english: Translations): Record<string, Text> {
   return JSON.parse(JSON.stringify(english), (_, value) =>
     typeof value === 'string' ? inCyrillic(value) : value,
   );

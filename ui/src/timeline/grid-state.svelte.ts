@@ -25,7 +25,16 @@ import {
   type Section,
   type StepUnit,
 } from './section';
-import { offsets, placeAt, sectionAt, settle, spaceHeight, virtualTop, lastTop, type Place } from './scroll';
+import {
+  offsets,
+  positionAt,
+  sectionAt,
+  settle,
+  spaceHeight,
+  virtualTop,
+  lastTop,
+  type ScrollPosition,
+} from './scroll';
 import type { TimelinePosition } from './scrubber';
 import { stackOf } from './stacks';
 
@@ -68,7 +77,7 @@ export class GridState {
   private scale = 1;
   private sections: Placed[] = [];
   private starts = offsets([]);
-  private place: Place = { base: 0, top: 0 };
+  private scrollPosition: ScrollPosition = { base: 0, top: 0 };
   private element: HTMLElement | null = null;
   private still: ReturnType<typeof setTimeout> | undefined;
   private nextFrame: number | undefined;
@@ -84,12 +93,12 @@ export class GridState {
   }
 
   get virtualTop(): number {
-    return virtualTop(this.place);
+    return virtualTop(this.scrollPosition);
   }
 
   /** The virtual position of the scrolled element's first pixel. */
   get base(): number {
-    return this.place.base;
+    return this.scrollPosition.base;
   }
 
   /** Connects the state to the scrolling element. Returns a function to disconnect it. */
@@ -97,7 +106,7 @@ export class GridState {
     this.element = element;
     this.resize(element.clientWidth, element.clientHeight);
     this.build(pace.perFrame);
-    this.space = spaceHeight(this.place.base, this.total, this.viewport);
+    this.space = spaceHeight(this.scrollPosition.base, this.total, this.viewport);
     queueMicrotask(() => this.moveElement());
     return () => {
       this.element = null;
@@ -125,7 +134,7 @@ export class GridState {
   /** Replaces the sections and keeps the scroll position. */
   setSections(sections: readonly Section[]): void {
     this.guessed = guessedIn(sections);
-    this.keepingPlace(() => {
+    this.keepingPosition(() => {
       const known = new Map(this.sections.map((section) => [section.key, section]));
       this.sections = sections.map((section) => {
         const old = known.get(section.key);
@@ -166,10 +175,10 @@ export class GridState {
   }
 
   scrolled(top: number): void {
-    if (top === this.place.top) return;
-    this.place = { base: this.place.base, top };
+    if (top === this.scrollPosition.top) return;
+    this.scrollPosition = { base: this.scrollPosition.base, top };
     this.measureSpeed();
-    const wanted = settle(this.place, this.total, this.viewport, false);
+    const wanted = settle(this.scrollPosition, this.total, this.viewport, false);
     if (wanted) this.moveTo(wanted);
     this.draw();
     clearTimeout(this.still);
@@ -177,7 +186,7 @@ export class GridState {
   }
 
   jumpTo(virtual: number): void {
-    this.moveTo(placeAt(virtual, this.total, this.viewport));
+    this.moveTo(positionAt(virtual, this.total, this.viewport));
     this.draw();
     clearTimeout(this.still);
     this.still = setTimeout(() => this.rest(), STILL_MS);
@@ -316,12 +325,12 @@ export class GridState {
 
   /** The first visible tile, which the Tab key reaches if no tile was focused before. */
   entry(): string | null {
-    return firstBelow(this.drawn, this.virtualTop - this.place.base + this.measures.sectionHeading);
+    return firstBelow(this.drawn, this.virtualTop - this.scrollPosition.base + this.measures.sectionHeading);
   }
 
   private layOut(width: number, scale: number): void {
     this.scale = scale;
-    this.keepingPlace(() => {
+    this.keepingPosition(() => {
       this.measures = measuresFor(width, this.options.dated, scale);
       this.sections = this.sections.map((section) => laid(section, this.measures));
     });
@@ -353,12 +362,12 @@ export class GridState {
     const index = this.sections.findIndex((section) => section.key === key);
     const section = this.sections[index];
     if (!section) return;
-    this.keepingPlace(() => (this.sections[index] = to(section)), anchor);
+    this.keepingPosition(() => (this.sections[index] = to(section)), anchor);
     this.draw();
   }
 
   /** Applies a change of heights and adjusts `base`, so that the visible photos do not move. */
-  private keepingPlace(
+  private keepingPosition(
     change: () => void,
     anchor: Anchor | null = this.virtualTop > 1
       ? anchorAt(this.sections, this.starts, this.virtualTop, this.viewport)
@@ -374,10 +383,14 @@ export class GridState {
     const target = atEnd
       ? lastTop(this.total, this.viewport)
       : anchor && topFor(this.sections, this.starts, anchor);
-    if (target !== null) this.place = { base: this.place.base + target - before, top: this.place.top };
-    const wanted = settle(this.place, this.total, this.viewport, false);
+    if (target !== null)
+      this.scrollPosition = {
+        base: this.scrollPosition.base + target - before,
+        top: this.scrollPosition.top,
+      };
+    const wanted = settle(this.scrollPosition, this.total, this.viewport, false);
     if (wanted) this.moveTo(wanted);
-    this.space = spaceHeight(this.place.base, this.total, this.viewport);
+    this.space = spaceHeight(this.scrollPosition.base, this.total, this.viewport);
   }
 
   /** Updates the focus after a change. The focused photo may be in a closed burst now, or gone. */
@@ -388,9 +401,9 @@ export class GridState {
     this.focused = this.tileOf(heir ?? this.focused)?.id ?? this.focused;
   }
 
-  private moveTo(place: Place): void {
-    this.place = place;
-    this.space = spaceHeight(place.base, this.total, this.viewport);
+  private moveTo(position: ScrollPosition): void {
+    this.scrollPosition = position;
+    this.space = spaceHeight(position.base, this.total, this.viewport);
     this.moveElement();
   }
 
@@ -400,8 +413,8 @@ export class GridState {
     if (!element) return;
     const inner = element.firstElementChild;
     if (inner instanceof HTMLElement) inner.style.height = `${this.space}px`;
-    element.scrollTop = this.place.top;
-    this.place = { base: this.place.base, top: element.scrollTop };
+    element.scrollTop = this.scrollPosition.top;
+    this.scrollPosition = { base: this.scrollPosition.base, top: element.scrollTop };
   }
 
   private measureSpeed(): void {
@@ -414,7 +427,7 @@ export class GridState {
 
   private rest(): void {
     this.fast = false;
-    const wanted = settle(this.place, this.total, this.viewport, true);
+    const wanted = settle(this.scrollPosition, this.total, this.viewport, true);
     if (wanted) this.moveTo(wanted);
     this.draw();
   }
@@ -432,7 +445,7 @@ export class GridState {
       if (start > to) break;
       const section = this.sections[i] as Placed;
       if (!section.rows || section.rows.length < section.count) wanted.push(section.key);
-      sections.push(drawn(section, { start, base: this.place.base, from, to }));
+      sections.push(drawn(section, { start, base: this.scrollPosition.base, from, to }));
     }
     this.drawn = sections;
     // Scrolling and arriving rows can cause several updates per frame.
@@ -443,7 +456,7 @@ export class GridState {
 
   /** Completes some more tiles, and the rest in the next frames. */
   private build(more: number): void {
-    const top = this.virtualTop - this.place.base;
+    const top = this.virtualTop - this.scrollPosition.base;
     const budget = { top, bottom: top + this.viewport, more: this.fast ? 0 : more, focused: this.focused };
     const building = build(this.whole, this.drawn, budget);
     this.whole = building.whole;

@@ -3,13 +3,13 @@ import { estimateHeight } from './layout';
 import {
   lastTop,
   offsets,
-  placeAt,
+  positionAt,
   sectionAt,
   settle,
   SPACE_MAX,
   spaceHeight,
   virtualTop,
-  type Place,
+  type ScrollPosition,
 } from './scroll';
 
 const VIEWPORT = 800;
@@ -29,10 +29,10 @@ function million(): Float64Array {
 }
 
 /** Scrolls like a browser, within the element's limits. The grid moves the element when necessary. */
-function scroll(place: Place, by: number, total: number): Place {
-  const space = spaceHeight(place.base, total, VIEWPORT);
-  const top = Math.min(Math.max(0, place.top + by), space - VIEWPORT);
-  const scrolled = { base: place.base, top };
+function scroll(position: ScrollPosition, by: number, total: number): ScrollPosition {
+  const space = spaceHeight(position.base, total, VIEWPORT);
+  const top = Math.min(Math.max(0, position.top + by), space - VIEWPORT);
+  const scrolled = { base: position.base, top };
   return settle(scrolled, total, VIEWPORT, false) ?? scrolled;
 }
 
@@ -46,47 +46,50 @@ describe('a million photos', () => {
 
   it('are each reached by a jump, in an element no taller than allowed', () => {
     for (let virtual = 0; virtual <= lastTop(total, VIEWPORT); virtual += 9973) {
-      const place = placeAt(virtual, total, VIEWPORT);
-      const space = spaceHeight(place.base, total, VIEWPORT);
-      expect(virtualTop(place)).toBeCloseTo(virtual, 6);
+      const position = positionAt(virtual, total, VIEWPORT);
+      const space = spaceHeight(position.base, total, VIEWPORT);
+      expect(virtualTop(position)).toBeCloseTo(virtual, 6);
       expect(space).toBeLessThanOrEqual(SPACE_MAX);
-      expect(place.top).toBeGreaterThanOrEqual(0);
-      expect(place.top + VIEWPORT).toBeLessThanOrEqual(space);
+      expect(position.top).toBeGreaterThanOrEqual(0);
+      expect(position.top + VIEWPORT).toBeLessThanOrEqual(space);
     }
   });
 
   it('are all passed by scrolling from the first to the last and back, without a jump on the way', () => {
-    let place = placeAt(0, total, VIEWPORT);
+    let position = positionAt(0, total, VIEWPORT);
     const jumps: number[] = [];
     for (const step of [700, -700]) {
       const end = step > 0 ? lastTop(total, VIEWPORT) : 0;
-      let before = virtualTop(place);
+      let before = virtualTop(position);
       while (before !== end) {
-        place = scroll(place, step, total);
-        const now = virtualTop(place);
+        position = scroll(position, step, total);
+        const now = virtualTop(position);
         const moved = (now - before) * Math.sign(step);
         if (!(moved > 0 && moved <= 700)) jumps.push(before);
         if (moved === 0) break;
         before = now;
       }
-      expect([virtualTop(place), jumps]).toEqual([end, []]);
+      expect([virtualTop(position), jumps]).toEqual([end, []]);
     }
   });
 
   it('end where the element ends', () => {
-    const place = placeAt(Infinity, total, VIEWPORT);
-    expect(virtualTop(place) + VIEWPORT).toBe(total);
-    expect(place.top + VIEWPORT).toBe(spaceHeight(place.base, total, VIEWPORT));
+    const position = positionAt(Infinity, total, VIEWPORT);
+    expect(virtualTop(position) + VIEWPORT).toBe(total);
+    expect(position.top + VIEWPORT).toBe(spaceHeight(position.base, total, VIEWPORT));
   });
 });
 
 describe('settling', () => {
   const total = 50_000_000;
-  const check = (place: Place, idle: boolean, expected: 'stays' | 'moves') => {
-    const wanted = settle(place, total, VIEWPORT, idle);
+  const check = (position: ScrollPosition, idle: boolean, expected: 'stays' | 'moves') => {
+    const wanted = settle(position, total, VIEWPORT, idle);
     expect(wanted === null ? 'stays' : 'moves').toBe(expected);
     if (wanted)
-      expect(virtualTop(wanted)).toBeCloseTo(Math.min(Math.max(0, virtualTop(place)), total - VIEWPORT), 6);
+      expect(virtualTop(wanted)).toBeCloseTo(
+        Math.min(Math.max(0, virtualTop(position)), total - VIEWPORT),
+        6,
+      );
   };
 
   it('leaves the middle of the element alone', () =>

@@ -7,7 +7,7 @@
  */
 
 /** `base` is the virtual position of the scrolling element's first pixel. `top` is its scrollTop. */
-export interface Place {
+export interface ScrollPosition {
   base: number;
   top: number;
 }
@@ -15,8 +15,8 @@ export interface Place {
 /** A height that every browser can scroll exactly. */
 export const SPACE_MAX = 4_000_000;
 
-export function virtualTop(place: Place): number {
-  return place.base + place.top;
+export function virtualTop(position: ScrollPosition): number {
+  return position.base + position.top;
 }
 
 /** The largest virtual position for the top of the viewport. */
@@ -29,33 +29,38 @@ export function spaceHeight(base: number, total: number, viewport: number, max =
   return Math.max(viewport, Math.min(max, total - base));
 }
 
-/** The place for a virtual position, with as much space as possible on both sides. */
-export function placeAt(virtual: number, total: number, viewport: number, max = SPACE_MAX): Place {
+/** The scroll position for a virtual position, with as much space as possible on both sides. */
+export function positionAt(
+  virtual: number,
+  total: number,
+  viewport: number,
+  max = SPACE_MAX,
+): ScrollPosition {
   const target = Math.min(Math.max(0, virtual), lastTop(total, viewport));
   const base = Math.floor(Math.min(Math.max(0, target - max / 2), Math.max(0, total - max)));
   return { base, top: target - base };
 }
 
 /**
- * The new place if the element's edge would cut off photos, or null. Call it after each scroll. `idle` also corrects an
+ * The new position if the element's edge would cut off photos, or null. Call it after each scroll. `idle` also corrects an
  * unusual base, which is not visible while nothing moves.
  */
 export function settle(
-  place: Place,
+  position: ScrollPosition,
   total: number,
   viewport: number,
   idle: boolean,
   max = SPACE_MAX,
-): Place | null {
-  const virtual = virtualTop(place);
+): ScrollPosition | null {
+  const virtual = virtualTop(position);
   const outside = virtual < 0 || virtual > lastTop(total, viewport);
-  const space = spaceHeight(place.base, total, viewport, max);
+  const space = spaceHeight(position.base, total, viewport, max);
   const margin = idle ? Math.min(max / 4, 8 * viewport) : viewport;
-  const cutAbove = place.base !== 0 && place.top < margin;
-  const cutBelow = place.base + space < total && place.top + viewport > space - margin;
-  const wanted = placeAt(virtual, total, viewport, max);
+  const cutAbove = position.base !== 0 && position.top < margin;
+  const cutBelow = position.base + space < total && position.top + viewport > space - margin;
+  const wanted = positionAt(virtual, total, viewport, max);
   if (!(outside || cutAbove || cutBelow)) return null;
-  return wanted.base === place.base && wanted.top === place.top ? null : wanted;
+  return wanted.base === position.base && wanted.top === position.top ? null : wanted;
 }
 
 /** The start of each section in the virtual space, and the total height as the last entry. */

@@ -97,7 +97,7 @@ describe('permanent deletion', () => {
     await fireEvent.click(screen.getByTestId('trash-purge-all'));
     expect((await screen.findByTestId('ask-purge')).textContent).not.toContain('backup');
     await fireEvent.click(screen.getByTestId('purge-cancel'));
-    backend.setBucket('file:///backup');
+    backend.setBackup('file:///backup');
     await fireEvent.click(screen.getByTestId('trash-purge-all'));
     await waitFor(() => expect(screen.getByTestId('ask-purge').textContent).toContain('in the backup'));
   });

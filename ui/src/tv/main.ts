@@ -1,13 +1,13 @@
 /** Entry point of the TV's page. It shows a code until a parent has entered that, and then plays what was chosen. */
 import './tv.css';
 import type { TvStatus } from '../backend/types';
-import type { Catalogue } from '../i18n/files';
+import type { Translations } from '../i18n/files';
 import { pageTexts } from '../i18n/small-page';
 import type english from '../i18n/tv/en.json';
 import { Player } from './player';
 
 const { t, language } = pageTexts<keyof typeof english>(
-  import.meta.glob<Catalogue>('../i18n/tv/*.json', { import: 'default', eager: true }),
+  import.meta.glob<Translations>('../i18n/tv/*.json', { import: 'default', eager: true }),
 );
 
 const WAITING_MS = 1500;

@@ -1,11 +1,11 @@
 /** The texts and dates of the page for visitors, in the browser's language. */
 import type { SharedPhoto } from '../backend/types';
-import type { Catalogue } from '../i18n/files';
+import type { Translations } from '../i18n/files';
 import { pageTexts } from '../i18n/small-page';
 import type english from '../i18n/visit/en.json';
 
 export const { t, language, locale } = pageTexts<keyof typeof english>(
-  import.meta.glob<Catalogue>('../i18n/visit/*.json', { import: 'default', eager: true }),
+  import.meta.glob<Translations>('../i18n/visit/*.json', { import: 'default', eager: true }),
 );
 
 export function dayOf(moment: string): string {

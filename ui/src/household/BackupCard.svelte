@@ -1,13 +1,13 @@
 <script lang="ts">
   import { getConnection, getHousehold } from '../app/parts';
-  import type { BackupDisk, BucketState, HouseholdSettings } from '../backend/types';
+  import type { BackupDisk, BackupState, HouseholdSettings } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import Fold from '../settings/Fold.svelte';
   import BackupDisks from './BackupDisks.svelte';
   import BackupRefused from './BackupRefused.svelte';
   import BackupTest from './BackupTest.svelte';
-  import { isFolder, isNewDisk, isOwn, isShared, standing } from './bucket';
+  import { isFolder, isNewDisk, isOwn, isShared, standing } from './backup';
   import './card.css';
   import CloudRemarks from './CloudRemarks.svelte';
   import { ago } from './device';
@@ -16,7 +16,7 @@
 
   interface Props {
     shared: HouseholdSettings;
-    bucket: BucketState;
+    bucket: BackupState;
     /** Whether this device writes to the backup. Only such a device can test it, or take a disk off its list. */
     isWriter: boolean;
     oncredentials: () => void;

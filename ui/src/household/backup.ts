@@ -1,9 +1,9 @@
-/** The status of the bucket, and the durations to choose from. Pure. */
-import type { BackupDisk, BucketState, HouseholdSettings } from '../backend/types';
+/** The status of the backup, and the durations to choose from. Pure. */
+import type { BackupDisk, BackupState, HouseholdSettings } from '../backend/types';
 import { texts, type Texts } from '../i18n/i18n';
 
 /** `looking`: not known yet. */
-export type BucketStanding = 'well' | 'behind' | 'looking' | 'trouble';
+export type BackupStanding = 'well' | 'behind' | 'looking' | 'trouble';
 
 /** How often originals can be checked. */
 export const INTERVALS = ['7d', '30d', '90d', '365d'] as const;
@@ -19,21 +19,21 @@ export const ADDRESS_TYPED_MAX = 2000;
 
 const UNITS = { h: 'hour', d: 'day' } as const;
 
-export function standing(bucket: BucketState): BucketStanding {
-  if (bucket.refused || bucket.leaves_out_history || (bucket.trouble && !isShared(bucket))) return 'trouble';
-  const { blocks_behind: behind, waiting } = bucket;
+export function standing(backup: BackupState): BackupStanding {
+  if (backup.refused || backup.leaves_out_history || (backup.trouble && !isShared(backup))) return 'trouble';
+  const { blocks_behind: behind, waiting } = backup;
   if (behind === null || behind === undefined) return 'looking';
   if (waiting === null || waiting === undefined) return behind > 0 ? 'behind' : 'looking';
   return behind > 0 || waiting > 0 ? 'behind' : 'well';
 }
 
 /** Whether its `trouble` only tells that another PC goes on separately. The backup still works for both. */
-export function isShared({ trouble_code }: BucketState): boolean {
+export function isShared({ trouble_code }: BackupState): boolean {
   return trouble_code === 'two_ledgers';
 }
 
 /** Whether a disk without a backup is connected in the backup's place, so that a person must say what it is for. */
-export function isNewDisk({ other_disk, refused }: BucketState): boolean {
+export function isNewDisk({ other_disk, refused }: BackupState): boolean {
   return Boolean(other_disk) && refused !== 'other_household';
 }
 
@@ -42,17 +42,17 @@ export function diskName({ disk }: BackupDisk, words: Texts = texts): string {
 }
 
 /** Whether it is known to hold every original and every change, even if it is not connected now. */
-export function hasEverything({ blocks_behind, waiting }: BucketState): boolean {
+export function hasEverything({ blocks_behind, waiting }: BackupState): boolean {
   return blocks_behind === 0 && waiting === 0;
 }
 
-export function isFolder({ bucket }: BucketState): boolean {
+export function isFolder({ bucket }: BackupState): boolean {
   return bucket?.startsWith('file:') ?? false;
 }
 
-/** Whether this device's environment sets another bucket than the household's. */
-export function isOwn(shared: HouseholdSettings, bucket: BucketState): boolean {
-  return (bucket.bucket ?? null) !== (shared.bucket ?? null);
+/** Whether this device's environment sets another backup than the household's. */
+export function isOwn(shared: HouseholdSettings, backup: BackupState): boolean {
+  return (backup.bucket ?? null) !== (shared.bucket ?? null);
 }
 
 /** "30 days" for `30d`. A span that is not in whole hours is shown as it is. */

@@ -6,7 +6,7 @@
   import Dialog from '../design/Dialog.svelte';
   import IndefiniteProgress from '../design/IndefiniteProgress.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { isNewDisk, isOwn, standing } from './bucket';
+  import { isNewDisk, isOwn, standing } from './backup';
   import CloudRemarks from './CloudRemarks.svelte';
   import { whyNot } from './household-state.svelte';
   import { LocationForm, shownAddress, shownTrouble } from './location.svelte';
