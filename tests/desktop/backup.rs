@@ -1,4 +1,4 @@
-//! The household's bucket in the app: set up there and in force elsewhere, and everything back from
+//! The household's backup in the app: set up there and in force elsewhere, and everything back from
 //! it on a machine that has nothing.
 
 use std::path::Path;

@@ -3,7 +3,7 @@
 //! Each test has a display of its own. `make shots` keeps pictures in `target/shots`.
 
 mod arrivals;
-mod bucket;
+mod backup;
 mod evening;
 mod handing_over;
 mod household;

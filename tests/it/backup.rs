@@ -1,4 +1,4 @@
-//! The household's bucket, with the real program and services that stand for the clouds: each
+//! The household's backup, with the real program and services that stand for the clouds: each
 //! original gets there once, comes back byte for byte, and no trouble with it stops anything else.
 
 use std::fs;

@@ -11,7 +11,7 @@ use harness::http::Answer;
 use harness::library::{Household, Node, ran};
 use serde_json::{Value, json};
 
-use crate::bucket::{is_complete, wait_for_trouble, wait_until_complete};
+use crate::backup::{is_complete, wait_for_trouble, wait_until_complete};
 
 const CREDENTIALS: &str = "backup-credentials.json";
 

@@ -25,6 +25,7 @@ pub fn pages() -> Vec<(PathBuf, String)> {
         "ARCHITECTURE.md",
         "CONTRIBUTING.md",
         "SECURITY.md",
+        "scripts/README.md",
     ]
     .map(|name| root().join(name));
     let read = |path: PathBuf| {

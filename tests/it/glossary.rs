@@ -3,12 +3,16 @@
 use std::collections::BTreeSet;
 use std::fs;
 
+use walkdir::WalkDir;
+
 use crate::structure::{root, sources};
 
 const GLOSSARY: &str = "docs/internals/glossary.md";
 
-/// Names that were public before the glossary, or that are part of released JSON or flags. Each line has a crate and
-/// its names. Add a name only if a released format or a real bucket of a cloud needs the word.
+/// Names that were public before the glossary, or that are part of released JSON or flags. Each line has a crate, or
+/// `ui`, and its names.
+///
+/// Add a name only if a released format or a real bucket of a cloud needs the word.
 const EXCEPTIONS: &str = include_str!("glossary/exceptions.txt");
 
 /// A longer glossary would not be read.
@@ -28,6 +32,10 @@ fn no_public_name_has_a_word_that_the_glossary_rejects() {
                 found.insert(format!("{crate_name} {name}"));
             }
         }
+    }
+    for text in ui_sources() {
+        let names = exported_names(&text).filter(|name| has_phrase(name, &rejected));
+        found.extend(names.map(|name| format!("ui {name}")));
     }
 
     let allowed = exceptions();
@@ -54,6 +62,11 @@ fn a_rejected_word_is_found_in_every_kind_of_public_name() {
         pub async fn open_link() {}
         pub fn stop() {}
         pub const BLOB_BYTES_MAX: usize = 1;
+        pub fn list_buckets() {}
+        pub use self::{
+            Asset as Photo,
+            Store as Vault,
+        };
     ";
     let rejected = rejected_phrases();
     let mut names = public_names(code);
@@ -64,8 +77,23 @@ fn a_rejected_word_is_found_in_every_kind_of_public_name() {
         "FromBlob",
         "peer_link_count",
         "BLOB_BYTES_MAX",
+        "list_buckets",
+        "Vault",
     ];
     assert_eq!(names, expected);
+}
+
+#[test]
+fn a_rejected_word_is_found_in_an_export_of_the_ui() {
+    let code = "
+        export interface BucketState {}
+        export async function loadThumbs() {}
+        export const preview = asset;
+        function wipe() {}
+    ";
+    let rejected = rejected_phrases();
+    let names = exported_names(code).filter(|name| has_phrase(name, &rejected));
+    assert_eq!(Vec::from_iter(names), ["BucketState", "loadThumbs"]);
 }
 
 #[test]
@@ -116,12 +144,18 @@ fn public_names(text: &str) -> Vec<&str> {
     let mut names = Vec::new();
     // The indentation of the variants, while the lines are inside a public enum.
     let mut variant_indent = None;
+    let mut is_in_reexport = false;
     for line in text.lines().filter(|line| !line.is_empty()) {
         let code = line.trim_start();
         let indent = line.len() - code.len();
         let mut identifiers = code.split(|c: char| !c.is_alphanumeric() && c != '_');
         variant_indent = variant_indent.filter(|&variants| indent >= variants);
-        if code.starts_with("pub ") && !code.starts_with("pub use ") {
+        if is_in_reexport || code.starts_with("pub use ") {
+            // Only an alias is a new name. The other names are checked where they are declared.
+            let aliases = code.split(" as ").skip(1);
+            names.extend(aliases.filter_map(|rest| rest.split([',', ';', '}']).next()));
+            is_in_reexport = !code.ends_with(';');
+        } else if code.starts_with("pub ") {
             names.extend(identifiers.skip(1).find(|word| !KEYWORDS.contains(word)));
             if code.starts_with("pub enum ") {
                 variant_indent = Some(indent + 4);
@@ -133,10 +167,45 @@ fn public_names(text: &str) -> Vec<&str> {
     names
 }
 
+/// The texts of the UI's modules and components, except those that are generated from the released API.
+fn ui_sources() -> impl Iterator<Item = String> {
+    let entries = WalkDir::new(root().join("ui/src")).into_iter();
+    entries
+        .filter_entry(|entry| entry.file_name() != "generated")
+        .map(|entry| entry.unwrap().into_path())
+        .filter(|path| {
+            path.extension()
+                .is_some_and(|end| end == "ts" || end == "svelte")
+        })
+        .map(|path| fs::read_to_string(path).unwrap())
+}
+
+/// The names that a TypeScript module declares and exports.
+fn exported_names(text: &str) -> impl Iterator<Item = &str> {
+    const KEYWORDS: [&str; 8] = [
+        "async",
+        "class",
+        "const",
+        "default",
+        "function",
+        "interface",
+        "let",
+        "type",
+    ];
+    text.lines().filter_map(|line| {
+        let declaration = line.trim_start().strip_prefix("export ")?;
+        let mut identifiers = declaration.split(|c: char| !c.is_alphanumeric() && c != '_');
+        identifiers.find(|word| !KEYWORDS.contains(word))
+    })
+}
+
+/// Whether `name` has one of the phrases, also in the plural.
 fn has_phrase(name: &str, phrases: &[Vec<String>]) -> bool {
-    let words = words(name);
-    let contains = |phrase: &Vec<String>| words.windows(phrase.len()).any(|some| some == phrase);
-    phrases.iter().any(contains)
+    let name = format!(" {} ", words(name).join(" "));
+    phrases.iter().any(|phrase| {
+        let phrase = phrase.join(" ");
+        name.contains(&format!(" {phrase} ")) || name.contains(&format!(" {phrase}s "))
+    })
 }
 
 /// Splits `snake_case`, `CamelCase`, `UPPER_CASE` or a phrase into words in lower case.

@@ -1,4 +1,4 @@
-//! The released bucket, restored by today's program.
+//! The released backup, restored by today's program.
 
 use harness::http::Client;
 use harness::library::{Household, eventually, ran};

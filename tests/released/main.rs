@@ -12,7 +12,7 @@
 )]
 
 mod answers;
-mod bucket;
+mod backup;
 mod commands;
 mod comparison;
 mod damage;
