@@ -1,6 +1,7 @@
 //! A backup with a gap: what a restore brings back, and how a rehearsal repairs it.
 
 use std::fs;
+use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 
 use harness::house::{self, days};
@@ -178,6 +179,52 @@ fn a_rehearsal_writes_again_what_is_damaged_or_missing() {
             .restore("New")
             .finds("tag:one tag:both tag:three tag:four tag:last", 1);
     }
+}
+
+/// Makes reading this file fail, as a loose cable does. Even root cannot read a symbolic link to itself.
+fn make_unreadable(file: &Path) {
+    fs::remove_file(file).unwrap();
+    symlink(file, file).unwrap();
+}
+
+/// A PC that is off, its backup, and the first copy and the spare of the segment in which it has hidden a photo.
+fn with_hidden_photo() -> (Household, Backup, [PathBuf; 2]) {
+    let pc = Household::found();
+    let backup = Backup::of(&pc, "no");
+    let copies = on(&pc, |_| {
+        let photo = import(&pc, 1, &[]);
+        files_of(&backup, || edit(&pc, &photo, &["--hide", "on"]))
+    });
+    (pc, backup, copies.try_into().unwrap())
+}
+
+#[test]
+fn a_rehearsal_replaces_an_unreadable_file_only_with_its_spare() {
+    let (pc, _backup, [first, spare]) = with_hidden_photo();
+    make_unreadable(&first);
+    assert_eq!(pc.json(["verify", "--backup"])["repaired"], 1);
+    assert_eq!(fs::read(&first).unwrap(), fs::read(&spare).unwrap());
+
+    make_unreadable(&first);
+    make_unreadable(&spare);
+    let refused = pc.run(["verify", "--backup"]).exited(1).stderr;
+    assert!(refused.contains("cannot be read"), "{refused}");
+    assert!(first.is_symlink() && spare.is_symlink());
+}
+
+#[test]
+fn a_rehearsal_does_not_replace_an_unreadable_file_with_that_of_another_device() {
+    let (pc, backup, [first, _]) = with_hidden_photo();
+    // In a store without conditional writes, each device stores a segment under a name of its own.
+    fs::write(backup.folder.join("unconditional"), "x").unwrap();
+    let of_other_devices = first.with_extension("own");
+    fs::create_dir(&of_other_devices).unwrap();
+    fs::copy(&first, of_other_devices.join("0123456789abcdef")).unwrap();
+    make_unreadable(&first);
+
+    let refused = pc.run(["verify", "--backup"]).exited(1).stderr;
+    assert!(refused.contains("cannot be read"), "{refused}");
+    assert!(first.is_symlink());
 }
 
 #[test]

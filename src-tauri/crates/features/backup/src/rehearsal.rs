@@ -68,7 +68,7 @@ pub enum RehearsalError {
         to do"
     )]
     LeftOut(String),
-    /// No copy of this file can be read, and this device cannot write it again.
+    /// A copy of this file cannot be read, and it may hold edits that exist nowhere else.
     #[error(
         "the file {0} in the backup cannot be read: test the backup again, and replace the disk if this happens again"
     )]

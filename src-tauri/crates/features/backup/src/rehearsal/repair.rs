@@ -5,8 +5,9 @@
 //! from this device's chain.
 //!
 //! A repair must not destroy blocks that exist only in the backup. So a segment is not rebuilt if this device lacks its
-//! blocks, and a file that merely cannot be read is not rebuilt if it may hold another branch. But if one copy of a
-//! file is intact, that copy also replaces the copies that cannot be read.
+//! blocks. A copy that the disk has merely failed to read is replaced only by a copy that is known to have the same
+//! bytes. For example, a PC hides a photo and is then set back to an old disk image. If it rebuilt the unreadable last
+//! segment from its own chain, the hiding would be gone, and a restore would show the photo.
 
 use bytes::Bytes;
 use kinfolio_backup_branches::segments::{decode, intact_copies, next_existing};
@@ -68,6 +69,10 @@ impl<'a> Copies<'a> {
         is_intact: impl Fn(&Bytes) -> bool,
         rehearsed: &mut Rehearsed,
     ) -> Result<()> {
+        // A spare has the bytes of the only first copy. Several first copies come from different devices, and differ.
+        if self.first.len() > 1 {
+            self.ensure_read()?;
+        }
         rehearsed.files += 1;
         for copy in self.first.iter().chain(&self.spare) {
             if !copy.bytes.as_ref().is_some_and(&is_intact) {
@@ -188,10 +193,7 @@ async fn repair_range(
             // This device lacks the blocks that it would overwrite.
             None if is_ahead => None,
             None => {
-                // This device has left the branch, and others may have continued it in this file.
-                if range.to.is_some() {
-                    copies.ensure_read()?;
-                }
+                copies.ensure_read()?;
                 let is_missing = copies.first.is_empty() && copies.spare.is_none();
                 rebuild_segment(backup, store, range, (number, next), is_missing).await?
             }
