@@ -4,13 +4,20 @@ use harness::house;
 use harness::http::Client;
 use harness::library::Household;
 use harness::three::Three;
+use insta::assert_snapshot;
 use serde_json::{Value, json};
 
+use crate::output::transcript;
+
+/// Imports photos, and returns their ids in the order of their names. The receipt lists them in the order in which the
+/// import's threads have finished, so a snapshot that names the first photo would change from run to run.
 fn import(home: &Household, count: u32) -> Vec<String> {
     let folder = home.sample("photos", count);
     let receipt = home.json(["import".as_ref(), folder.as_os_str()]);
     let ids = receipt["ids"].as_array().unwrap().iter();
-    ids.map(|id| id.as_str().unwrap().to_owned()).collect()
+    let mut ids: Vec<_> = ids.map(|id| id.as_str().unwrap().to_owned()).collect();
+    ids.sort_by_cached_key(|id| home.json(["show", id])["name"].to_string());
+    ids
 }
 
 /// Settles, and expects that a device is said to have so many originals of a sort.
@@ -37,12 +44,8 @@ fn removing_the_only_holder_of_originals_needs_confirmation() {
     assert_eq!(client.get(&path).status, 200, "it is known here");
     home.json(["edit", &ids[0], "--trash", "on"]);
     assert_eq!(undoing(&client)["gone"], 0);
-    let said = home.run(["devices", "remove", "Laptop"]).succeeded().stderr;
-    assert!(said.contains("3 originals are only on “Laptop”"), "{said}");
-    assert!(
-        said.contains("copy them to another device or a backup first"),
-        "{said}"
-    );
+    let ran = home.run(["devices", "remove", "Laptop"]);
+    assert_snapshot!("removing_the_only_holder", transcript(&home, &ran));
     drop(other);
 
     // What went with it is in the trash, and would come out of it as a photo that nobody can open.
@@ -54,11 +57,8 @@ fn removing_the_only_holder_of_originals_needs_confirmation() {
         (&foreseen["gone"], &foreseen["photos"]),
         (&json!(1), &json!(1))
     );
-    let said = home.run(["undo"]).succeeded().stderr;
-    assert!(
-        said.contains("no device has the original of 1 photo any more"),
-        "{said}"
-    );
+    let ran = home.run(["undo"]);
+    assert_snapshot!("undo_without_the_original", transcript(&home, &ran));
 }
 
 #[test]
@@ -67,8 +67,8 @@ fn a_placement_change_warns_of_originals_that_would_have_only_one_copy() {
     import(&home, 4);
     counted(&node.client(), "Here", "paired_originals", 4);
     let fewer = ["household", "--placement", "Here=on-demand"];
-    let said = home.run(fewer).succeeded().stderr;
-    assert!(said.contains("4 originals are in one place only"), "{said}");
+    let ran = home.run(fewer);
+    assert_snapshot!("one_copy_left", transcript(&home, &ran));
     let all = home
         .run(["household", "--placement", "Here=all"])
         .succeeded();
@@ -98,8 +98,8 @@ fn a_purge_lists_unreachable_devices() {
     house::settle();
     let away = preview()["away"].clone();
     assert_eq!(away[0]["name"], "Laptop", "it is seen to be away");
-    let said = home.run(["purge", "is:trashed"]).succeeded().stderr;
-    assert!(said.contains("1 device is unreachable (Laptop)"), "{said}");
+    let ran = home.run(["purge", "is:trashed"]);
+    assert_snapshot!("purge_with_a_device_away", transcript(&home, &ran));
 }
 
 #[test]
@@ -123,11 +123,8 @@ fn an_undo_reports_photos_whose_original_is_lost() {
     );
     assert_eq!(foreseen["gone_names"], json!([name]));
     assert_eq!(foreseen["change"], json!({ "trash": true }));
-    let said = home.run(["undo"]).succeeded().stderr;
-    assert!(
-        said.contains(&name) && said.contains("import it again first"),
-        "{said}"
-    );
+    let ran = home.run(["undo"]);
+    assert_snapshot!("undo_after_a_purge", transcript(&home, &ran));
     // The import is what it takes back next: that brings nothing out of the trash.
     assert_eq!(undoing(&client)["gone"], 0);
 }
@@ -143,8 +140,8 @@ fn a_device_needed_for_the_quorum_cannot_be_removed() {
     let nas = members.find(|one| one["name"] == "NAS").unwrap();
     assert_eq!(nas["reachable"], false, "it is missed");
     let home = &three.homes[0];
-    let said = home.run(["devices", "remove", "Laptop"]).exited(1).stderr;
-    assert!(said.contains("start “NAS” first"), "{said}");
+    let ran = home.run(["devices", "remove", "Laptop"]);
+    assert_snapshot!("removing_a_needed_voter", transcript(home, &ran));
     import(home, 1);
     house::settle();
     assert_eq!(three.ledger(0)["pending"], 0, "all is committed");

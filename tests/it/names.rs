@@ -7,7 +7,10 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use harness::library::{Household, Ran};
+use insta::assert_snapshot;
 use serde_json::{Value, json};
+
+use crate::output::transcript;
 
 /// How many photos one word finds.
 const PHOTOS: u32 = 12;
@@ -165,14 +168,8 @@ fn file_names_match_with_case_quotes_folders_and_unicode_normalisation() {
     check(&["Canon.jpg", "-tag:canon"], &[]);
     // One name, two photos: both, and that is said; a path, or the file itself, tells which.
     check(&["IMG_1.jpg"], &["IMG_1.jpg", "IMG_1.jpg"]);
-    let said = home
-        .run(["edit", "IMG_1.jpg", "--rating", "0"])
-        .succeeded()
-        .stderr;
-    assert!(
-        said.contains("2 photos have the name “IMG_1.jpg”"),
-        "{said}"
-    );
+    let ran = home.run(["edit", "IMG_1.jpg", "--rating", "0"]);
+    assert_snapshot!("two_photos_with_one_name", transcript(&home, &ran));
     check(&["two/IMG_1.jpg"], &["IMG_1.jpg"]);
     let path = folder.join("one").join("IMG_1.jpg");
     check(&[path.to_str().unwrap()], &["IMG_1.jpg"]);
@@ -185,25 +182,17 @@ fn file_names_match_with_case_quotes_folders_and_unicode_normalisation() {
 #[test]
 fn an_unknown_file_name_changes_no_photo() {
     let (home, _) = library(&["beach.jpg"]);
-    let refused = home.run(["edit", "Canon.jpg", "--trash", "on"]).exited(1);
-    let said = &refused.stderr;
-    let words = format!("as search words it finds {PHOTOS} photos");
-    for part in ["no photo has the name “Canon.jpg”", &words, "--yes"] {
-        assert!(said.contains(part), "{said}");
-    }
-    let purged = home.run(["purge", "Canon.jpg"]).exited(1);
-    assert!(
-        purged.stderr.contains("no photo has the name"),
-        "{purged:?}"
-    );
-    let missing = ["edit", "beach.jpg", "Canon.jpg", "--trash", "on"];
-    let said = home.run(missing).exited(1).stderr;
-    assert!(said.contains("“Canon.jpg”"), "{said}");
-    let said = home
-        .run(["edit", "Beach.jpg", "--trash", "on"])
-        .exited(1)
-        .stderr;
-    assert!(said.contains("there is “beach.jpg”"), "{said}");
+    let commands = [
+        "edit Canon.jpg --trash on",
+        "purge Canon.jpg",
+        "edit beach.jpg Canon.jpg --trash on",
+        "edit Beach.jpg --trash on",
+    ];
+    let refusals = commands.map(|command| {
+        let refused = home.run(command.split(' ')).exited(1);
+        format!("$ kinfolio {command}\n{}", transcript(&home, &refused))
+    });
+    assert_snapshot!("unknown_file_names", refusals.join("\n"));
     assert_eq!(names(&home, "is:trashed"), [""; 0]);
     // A person who means the words says so.
     let edited = home.json(["edit", "Canon.jpg", "--yes", "--rating", "3"]);

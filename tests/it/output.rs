@@ -4,23 +4,22 @@ use std::ffi::OsStr;
 use std::io::Read;
 use std::process::Stdio;
 
-use harness::library::Household;
+use harness::library::{Household, Ran};
 use insta::assert_snapshot;
+
+/// The exit code and all that a command has printed, in a form that is the same in every run. A snapshot of this also
+/// shows a line that was added by mistake, which a search for some words would miss.
+pub(crate) fn transcript(home: &Household, ran: &Ran) -> String {
+    let code = ran.code.unwrap_or(-1);
+    let printed = format!("exit {code}\n{}{}", ran.stdout, ran.stderr);
+    masked(&printed.replace(&*home.folder("").to_string_lossy(), "…/"))
+}
 
 #[test]
 fn human_readable_output_matches_the_snapshots() {
     let home = Household::found();
     let folder = home.large_sample("photos", 4);
-    let shown = |args: &[&OsStr]| {
-        let ran = home.run(args);
-        let told = format!(
-            "exit {}\n{}{}",
-            ran.code.unwrap_or(-1),
-            ran.stdout,
-            ran.stderr
-        );
-        masked(&told.replace(&*home.folder("").to_string_lossy(), "…/"))
-    };
+    let shown = |args: &[&OsStr]| transcript(&home, &home.run(args));
     let shows = |args: &[&str]| shown(&args.iter().map(OsStr::new).collect::<Vec<_>>());
     assert_snapshot!("import", shown(&["import".as_ref(), folder.as_os_str()]));
     assert_snapshot!(
