@@ -44,16 +44,25 @@ fn with_folder(count: u32, way: &str) -> Result<(Household, PathBuf, Vec<PathBuf
 }
 
 /// Saves some quarters of a picture's width over its file, with the capture time that a camera has given it.
+///
+/// The result is prepared elsewhere. A running app watches the file, and would import the picture without its capture
+/// time if exiftool were slow to add that.
 fn save_part(file: &Path, quarters: u32) -> Result<(), Failure> {
     let picture = image::open(file).map_err(std::io::Error::other)?;
     let part = picture.crop_imm(0, 0, picture.width() * quarters / 4, picture.height());
-    part.save(file).map_err(std::io::Error::other)?;
+    let scratch = tempfile::tempdir()?;
+    let prepared = scratch.path().join("part.jpg");
+    part.save(&prepared).map_err(std::io::Error::other)?;
     let tags = [
         "-overwrite_original",
         "-Model=Acme",
         "-DateTimeOriginal=2019:07:12 10:20:31",
     ];
-    ran(std::process::Command::new("exiftool").args(tags).arg(file)).succeeded();
+    ran(std::process::Command::new("exiftool")
+        .args(tags)
+        .arg(&prepared))
+    .succeeded();
+    fs::write(file, fs::read(prepared)?)?;
     Ok(())
 }
 
