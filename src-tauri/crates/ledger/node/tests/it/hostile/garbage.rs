@@ -4,8 +4,6 @@
 //! These are system tests. They write raw bytes to real sockets, and check how the node hangs up and how much memory it
 //! uses on its real threads.
 
-use std::net::SocketAddr;
-
 use bytes::Bytes;
 use ed25519_dalek::SigningKey;
 use kinfolio_node::Node;
@@ -189,27 +187,26 @@ async fn system_hundreds_of_megabytes_of_garbage_do_not_increase_memory_use() {
     // The maximum size of a frame: one unreadable message, and millions of empty ones.
     let one = frame(&[&noise(MESSAGE_BYTES_MAX)]);
     let many = grpc(&[0x0a, 0x00].repeat(MESSAGE_BYTES_MAX / 2));
-    let attack = async |address: SocketAddr| {
-        for round in 0..6 {
-            let mut hostile = Raw::open(address, Some(&key)).await.expect("let in");
-            let bytes = if round % harness::size(6, 2) == 1 {
-                &many
-            } else {
-                &one
-            };
+    let address = household.addresses[0];
+    let open = async || Raw::open(address, Some(&key)).await.expect("let in");
+    for round in 0..6 {
+        let bytes = if round % harness::size(6, 2) == 1 {
+            &many
+        } else {
+            &one
+        };
+        let attack = async |mut hostile: Raw| {
             hostile.say(bytes.clone()).await;
             hostile.say(bytes.clone()).await;
             hostile.end();
             hostile.ended().await;
-        }
-    };
-    let address = household.addresses[0];
-    tokio::join!(
-        attack(address),
-        attack(address),
-        attack(address),
-        attack(address)
-    );
+        };
+        // All links are opened before any garbage is sent. Decoding it can occupy this process for seconds, and the
+        // node drops a connection that has not asked for its link within five.
+        let [first, second, third, fourth] =
+            [open().await, open().await, open().await, open().await];
+        tokio::join!(attack(first), attack(second), attack(third), attack(fourth));
+    }
     goes_on(&household, &mut edits).await;
     assert!(
         node.status().counts.refused >= 24,
