@@ -2,13 +2,16 @@
 
 use std::fs;
 
+use harness::house;
 use harness::library::{Household, Node};
-use harness::pictures::{sidecar, with_xmp};
+use harness::pictures::{put, sidecar, with_xmp};
 use harness::vision::{install_models, picture, wait_for_job};
 use serde_json::json;
 
 use super::{found, search};
 use crate::links::{Visitor, link};
+
+const CAT: &str = "photos/c1.png";
 
 /// A household with a cat and a rocket. `serve` is not running, so nothing is analysed.
 fn with_photos() -> Household {
@@ -26,6 +29,16 @@ fn with_photos() -> Household {
 
 fn import(home: &Household) {
     home.json(["import".as_ref(), home.folder("photos").as_os_str()]);
+}
+
+/// Saves the `original` of the cat with one value, as another program does, and imports the changed file.
+fn save_cat(home: &Household, original: &[u8], field: &str, value: &str) {
+    fs::write(home.folder(CAT), with_xmp(original, &sidecar(field, value))).unwrap();
+    import(home);
+}
+
+fn held_changes(home: &Household) -> usize {
+    home.json(["held"])["changes"].as_array().unwrap().len()
 }
 
 fn visitor_of(query: &str, home: &Household, node: &Node) -> Visitor {
@@ -74,12 +87,9 @@ fn system_the_gate_judges_a_changed_file_by_the_findings_of_its_picture() {
         wait_for_job(&client, "things", 2);
         visitor_of(query, &home, &node);
 
-        let path = home.folder("photos").join("c1.png");
-        let caption = sidecar("dc:description", "Only for us");
-        fs::write(&path, with_xmp(&fs::read(&path).unwrap(), &caption)).unwrap();
-        import(&home);
-        let held = home.json(["held"])["changes"].as_array().unwrap().len();
-        assert_eq!(held, usize::from(is_shown), "{query}");
+        let original = fs::read(home.folder(CAT)).unwrap();
+        save_cat(&home, &original, "dc:description", "Only for us");
+        assert_eq!(held_changes(&home), usize::from(is_shown), "{query}");
         let id = search(&client, "\"c1.png\"")[0]["id"].clone();
         let cat = client
             .get(&format!("/api/v1/photos/{}", id.as_str().unwrap()))
@@ -87,4 +97,52 @@ fn system_the_gate_judges_a_changed_file_by_the_findings_of_its_picture() {
         assert_eq!(cat["versions"].as_array().unwrap().len(), 2, "{query}");
         assert_eq!(cat["caption"] == "Only for us", !is_shown, "{query}: {cat}");
     }
+}
+
+#[test]
+fn system_a_caption_stays_held_while_the_changed_file_waits_for_recognition() {
+    // In the second round, the file is already waiting for recognition when it gets the caption.
+    for is_changed_twice in [false, true] {
+        let home = with_photos();
+        let node = home.serve();
+        wait_for_job(&node.client(), "things", 2);
+        visitor_of("thing:cat", &home, &node);
+        house::switch_off(node);
+
+        put(&home.folder("power/BAT0/type"), b"Battery\n");
+        put(&home.folder("power/BAT0/status"), b"Discharging\n");
+        let supplies = home.folder("power").display().to_string();
+        let node = home.serve_with([("KINFOLIO_POWER_SUPPLY".to_owned(), supplies)]);
+        let client = node.client();
+        let original = fs::read(home.folder(CAT)).unwrap();
+        if is_changed_twice {
+            save_cat(&home, &original, "dc:subject", "pets");
+        }
+        save_cat(&home, &original, "dc:description", "Only for us");
+        house::settle();
+        assert!(found(&client, "thing:cat").is_empty());
+        assert_eq!(held_changes(&home), 1, "twice: {is_changed_twice}");
+
+        home.json(["transfers", "--continue-anyway", "battery"]);
+        wait_for_job(&client, "things", 2);
+        house::settle();
+        let id = search(&client, "thing:cat")[0]["id"].clone();
+        assert_eq!(home.json(["show", id.as_str().unwrap()])["caption"], "");
+    }
+}
+
+#[test]
+fn system_an_edited_picture_is_held_although_it_has_no_findings_yet() {
+    let home = with_photos();
+    let node = home.serve();
+    wait_for_job(&node.client(), "things", 2);
+    let visitor = visitor_of("thing:cat", &home, &node);
+    let shown = visitor.ids();
+
+    let cat = image::open(home.folder(CAT)).unwrap();
+    cat.rotate90().save(home.folder(CAT)).unwrap();
+    import(&home);
+    house::settle();
+    assert_eq!(held_changes(&home), 1);
+    assert_eq!(visitor.ids(), shown);
 }

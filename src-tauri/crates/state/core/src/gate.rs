@@ -20,6 +20,7 @@ pub mod sent;
 use std::collections::BTreeSet;
 
 use bytes::Bytes;
+use kinfolio_catalog::album::Album;
 use kinfolio_catalog::{DeviceId, FileHash, LibraryEdit, Source, View};
 use kinfolio_environment::now_ms;
 use kinfolio_environment::threads::block_in_place;
@@ -236,6 +237,11 @@ impl Gate {
             }
         }
         Ok((splitter.finish(self.here, *cause == Cause::Outsider), after))
+    }
+
+    /// Whether recognition decides which photos an album shows. A trial then cannot prove that a photo stays out of it.
+    pub(crate) fn depends_on_findings(&self, album: &Album) -> bool {
+        sent::depends_on_findings(self.searcher.as_ref(), album)
     }
 
     /// Everything that these edits of this device would expose now, whatever their cause.

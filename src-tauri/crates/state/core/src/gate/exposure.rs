@@ -186,7 +186,21 @@ async fn compare(
     {
         let album = &link.after.1;
         let (name, _) = link.before.as_ref().unwrap_or(&link.after);
-        for photo in now.iter().filter(|photo| shown_now.contains(&photo.id)) {
+        // A version with an edited picture has no findings yet, so the search misses it. The photo would return to the
+        // link after its analysis, so it counts as shown.
+        let depends_on_findings = sent::depends_on_findings(searcher, album);
+        let will_return = |photo: &PhotoFile| {
+            let was = earlier.get(&photo.id);
+            depends_on_findings
+                && sent::is_shown(photo)
+                && was.is_some_and(|was| {
+                    shown_before.contains(&was.id) && has_new_picture(was, photo)
+                })
+        };
+        for photo in now
+            .iter()
+            .filter(|photo| shown_now.contains(&photo.id) || will_return(photo))
+        {
             let kind = match earlier.get(&photo.id) {
                 None if is_of_removed_picture(&photo.id, (before, after))? => Kind::Returns,
                 None => Kind::NewPhoto,

@@ -158,6 +158,19 @@ pub fn unanalysed(
     Ok(unanalysed)
 }
 
+/// Whether the search of a smart album asks for findings of recognition, as `thing:dog` and plain words do. Without a
+/// `searcher`, any search is assumed to.
+///
+/// A photo can leave such an album and return to it without any edit that the gate could hold. For example, the new
+/// version of a dog's photo has no findings until the laptop is plugged in and analyses it.
+pub(super) fn depends_on_findings(searcher: Option<&Searcher>, album: &Album) -> bool {
+    let Some((searcher, search)) = searcher.zip(album.search.as_ref()) else {
+        return album.search.is_some();
+    };
+    // The first question for findings ends this dry run with an error.
+    query::parse(searcher, search).is_ok_and(|mut query| query.recognise(&mut |_| Err(())).is_err())
+}
+
 /// The version of a photo that a link sends as its original. That is the latest version into which no other program has
 /// written a caption, title, position or name that the photo lacks. So the link keeps sending the earlier file while a
 /// change is held, and also after the change was discarded.

@@ -416,23 +416,16 @@ async fn prepare(
     resolve(searcher, query.with_new_versions(new_versions), text).await
 }
 
-/// Maps each file that the view `later` replaces by a new version with the same picture to that version, which will
-/// inherit the file's findings.
+/// Maps the other versions of each photo to its current version, if they have the same picture. The current version
+/// will inherit their findings, although that can take days while a laptop is on battery power.
 ///
 /// Without the findings, a photo would seem to leave the smart album `thing:dog` when a program writes a caption into
 /// its file, and the gate would let that caption through.
-fn new_versions(
-    now: &View,
-    later: &View,
-    photos: &[PhotoFile],
-) -> Result<BTreeMap<FileHash, FileHash>> {
+fn new_versions(view: &View, photos: &[PhotoFile]) -> Result<BTreeMap<FileHash, FileHash>> {
     let mut replaced = BTreeMap::new();
     for photo in photos.iter().filter(|photo| photo.versions.len() > 1) {
-        for file in later.with_picture_of(&photo.id)? {
-            if file != photo.id
-                && photo.versions.contains(&file)
-                && now.shown_picture(&file)?.is_some()
-            {
+        for file in view.with_picture_of(&photo.id)? {
+            if file != photo.id && photo.versions.contains(&file) {
                 replaced.insert(file, photo.id);
             }
         }
@@ -452,8 +445,7 @@ pub(crate) async fn matching(
 ) -> Result<Vec<Vec<FileHash>>> {
     // The places in the index decide what a sentence means.
     searcher.projection().wait_for_initial_index().await?;
-    let new_versions =
-        block_in_place(|| new_versions(&searcher.projection().view(), view, photos))?;
+    let new_versions = block_in_place(|| new_versions(view, photos))?;
     let mut queries = Vec::new();
     let mut are_valid = Vec::new();
     for text in texts {

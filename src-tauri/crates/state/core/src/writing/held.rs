@@ -173,12 +173,12 @@ async fn split_due(gate: &Gate, all: Vec<Held>) -> Result<(Vec<Held>, Vec<HeldId
     let (mut waiting, mut open) = (Vec::new(), Vec::new());
     for held in all {
         let is_for_person = held.change.unhides && !held.edits.is_empty();
-        let has_link = held
-            .change
-            .albums
-            .iter()
-            .any(|album| shared.contains_key(album));
-        if is_for_person || has_link && is_out_of_sight(gate.view(), &held)? {
+        let albums = held.change.albums.iter();
+        let linked = Vec::from_iter(albums.filter_map(|name| shared.get(name)));
+        // The photo may be missing from such an album only until its new version is analysed.
+        let may_return = linked.iter().any(|album| gate.depends_on_findings(album));
+        if is_for_person || may_return || !linked.is_empty() && is_out_of_sight(gate.view(), &held)?
+        {
             waiting.push(held.change.id);
         } else {
             open.push(held);
