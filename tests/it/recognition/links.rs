@@ -37,6 +37,15 @@ fn save_cat(home: &Household, original: &[u8], field: &str, value: &str) {
     import(home);
 }
 
+/// Recognition pauses on battery power, so files that arrive afterwards have no findings.
+fn restart_on_battery(home: &Household, node: Node) -> Node {
+    house::switch_off(node);
+    put(&home.folder("power/BAT0/type"), b"Battery\n");
+    put(&home.folder("power/BAT0/status"), b"Discharging\n");
+    let supplies = home.folder("power").display().to_string();
+    home.serve_with([("KINFOLIO_POWER_SUPPLY".to_owned(), supplies)])
+}
+
 fn held_changes(home: &Household) -> usize {
     home.json(["held"])["changes"].as_array().unwrap().len()
 }
@@ -107,12 +116,7 @@ fn system_a_caption_stays_held_while_the_changed_file_waits_for_recognition() {
         let node = home.serve();
         wait_for_job(&node.client(), "things", 2);
         visitor_of("thing:cat", &home, &node);
-        house::switch_off(node);
-
-        put(&home.folder("power/BAT0/type"), b"Battery\n");
-        put(&home.folder("power/BAT0/status"), b"Discharging\n");
-        let supplies = home.folder("power").display().to_string();
-        let node = home.serve_with([("KINFOLIO_POWER_SUPPLY".to_owned(), supplies)]);
+        let node = restart_on_battery(&home, node);
         let client = node.client();
         let original = fs::read(home.folder(CAT)).unwrap();
         if is_changed_twice {
@@ -145,4 +149,33 @@ fn system_an_edited_picture_is_held_although_it_has_no_findings_yet() {
     house::settle();
     assert_eq!(held_changes(&home), 1);
     assert_eq!(visitor.ids(), shown);
+}
+
+#[test]
+fn system_a_caption_is_held_while_an_edited_picture_waits_for_recognition() {
+    let home = with_photos();
+    let node = home.serve();
+    wait_for_job(&node.client(), "things", 2);
+    let visitor = visitor_of("thing:cat", &home, &node);
+    assert_eq!(visitor.ids().len(), 1);
+    let node = restart_on_battery(&home, node);
+    let client = node.client();
+
+    // The family agrees to the edited picture. That version cannot inherit findings, so the album misses it for now.
+    let cat = image::open(home.folder(CAT)).unwrap();
+    cat.fliph().save(home.folder(CAT)).unwrap();
+    import(&home);
+    home.json(["held", "apply", "--all"]);
+    house::settle();
+    assert!(found(&client, "thing:cat").is_empty());
+
+    let edited = fs::read(home.folder(CAT)).unwrap();
+    save_cat(&home, &edited, "dc:description", "Only for us");
+    assert_eq!(held_changes(&home), 1);
+
+    home.json(["transfers", "--continue-anyway", "battery"]);
+    wait_for_job(&client, "things", 2);
+    house::settle();
+    let id = search(&client, "thing:cat")[0]["id"].clone();
+    assert_eq!(home.json(["show", id.as_str().unwrap()])["caption"], "");
 }

@@ -186,28 +186,29 @@ async fn compare(
     {
         let album = &link.after.1;
         let (name, _) = link.before.as_ref().unwrap_or(&link.after);
-        // A version with an edited picture has no findings yet, so the search misses it. The photo would return to the
-        // link after its analysis, so it counts as shown.
         let depends_on_findings = sent::depends_on_findings(searcher, album);
-        let will_return = |photo: &PhotoFile| {
-            let was = earlier.get(&photo.id);
+        let awaiting =
+            block_in_place(|| sent::awaiting_findings(searcher, before, album, &records))?;
+        // A new version has no findings yet, so the search can miss a photo that will return to the link after its
+        // analysis. That concerns a photo that the link has shown until now, and one that was already waiting.
+        let may_return = |was: &PhotoFile, photo: &PhotoFile| {
+            let gets_new_picture = shown_before.contains(&was.id) && has_new_picture(was, photo);
             depends_on_findings
                 && sent::is_shown(photo)
-                && was.is_some_and(|was| {
-                    shown_before.contains(&was.id) && has_new_picture(was, photo)
-                })
+                && (gets_new_picture || awaiting.contains(&was.id))
         };
-        for photo in now
-            .iter()
-            .filter(|photo| shown_now.contains(&photo.id) || will_return(photo))
-        {
-            let kind = match earlier.get(&photo.id) {
+        for photo in &now {
+            let was = earlier.get(&photo.id);
+            let is_in_album = shown_now.contains(&photo.id);
+            if !is_in_album && !was.is_some_and(|was| may_return(was, photo)) {
+                continue;
+            }
+            let kind = match was {
                 None if is_of_removed_picture(&photo.id, (before, after))? => Kind::Returns,
                 None => Kind::NewPhoto,
                 Some(was) if was.hidden || was.trashed || was.purged => Kind::Returns,
-                Some(was) if !shown_before.contains(&was.id) || has_new_picture(was, photo) => {
-                    Kind::Joins
-                }
+                Some(was) if is_in_album && !shown_before.contains(&was.id) => Kind::Joins,
+                Some(was) if has_new_picture(was, photo) => Kind::Joins,
                 Some(was) if has_new_details((before, was), (after, photo), album)? => {
                     Kind::Details
                 }

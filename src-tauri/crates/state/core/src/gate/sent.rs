@@ -167,8 +167,36 @@ pub(super) fn depends_on_findings(searcher: Option<&Searcher>, album: &Album) ->
     let Some((searcher, search)) = searcher.zip(album.search.as_ref()) else {
         return album.search.is_some();
     };
-    // The first question for findings ends this dry run with an error.
-    query::parse(searcher, search).is_ok_and(|mut query| query.recognise(&mut |_| Err(())).is_err())
+    query::parse(searcher, search).is_ok_and(|query| !query.asks_for().is_empty())
+}
+
+/// Returns those of `photos` that a smart album may miss only because their current version is not analysed yet.
+///
+/// For example, a photo of Anna leaves the album `person:anna` when another program saves its file, and returns when
+/// the new version's faces are analysed. A caption that arrives in between would return with the photo.
+pub(super) fn awaiting_findings(
+    searcher: Option<&Searcher>,
+    view: &View,
+    album: &Album,
+    photos: &[PhotoFile],
+) -> Result<HashSet<FileHash>> {
+    let mut awaiting = HashSet::new();
+    // Without a searcher, `among` already counts every changed photo as shown.
+    let Some((searcher, search)) = searcher.zip(album.search.as_ref()) else {
+        return Ok(awaiting);
+    };
+    // A photo with only one version was never in the album, so it cannot return.
+    let changed = photos.iter().filter(|photo| photo.versions.len() > 1);
+    let changed = Vec::from_iter(changed.map(|photo| photo.id));
+    // A search that is not valid finds nothing.
+    if !changed.is_empty()
+        && let Ok(query) = query::parse(searcher, search)
+    {
+        for kind in query.asks_for() {
+            awaiting.extend(searcher.findings.unanalysed(view, kind, &changed)?);
+        }
+    }
+    Ok(awaiting)
 }
 
 /// The version of a photo that a link sends as its original. That is the latest version into which no other program has

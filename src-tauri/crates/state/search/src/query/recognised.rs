@@ -167,6 +167,16 @@ impl Query {
         kinds
     }
 
+    /// The kinds of findings that can decide whether the query finds a photo.
+    pub fn asks_for(&self) -> BTreeSet<Recognised> {
+        let mut kinds = self.excludes_by();
+        if let Some(root) = &self.root {
+            // What a query looks for is what its negation leaves out.
+            root.note_exclusions(true, &mut kinds);
+        }
+        kinds
+    }
+
     /// Lets [`Query::recognise`] treat files that are about to be added like the files whose findings they will get.
     /// The map leads from the known file to the new one.
     #[must_use]
@@ -397,6 +407,16 @@ mod tests {
             [Recognised::Text, Recognised::Descriptions]
         );
         assert_eq!(kinds("-(tag:a -thing:b)"), []);
+    }
+
+    #[test]
+    fn a_query_names_all_findings_that_it_asks_for() {
+        use Recognised::{Descriptions, Faces, Text, Things};
+
+        let kinds = |text| Vec::from_iter(Query::parse(text).unwrap().asks_for());
+        assert_eq!(kinds("tag:a -album:b"), []);
+        assert_eq!(kinds("person:a -about:b"), [Faces, Descriptions]);
+        assert_eq!(kinds("dog"), [Faces, Things, Text]);
     }
 
     #[test]
