@@ -179,3 +179,24 @@ fn system_a_caption_is_held_while_an_edited_picture_waits_for_recognition() {
     let id = search(&client, "thing:cat")[0]["id"].clone();
     assert_eq!(home.json(["show", id.as_str().unwrap()])["caption"], "");
 }
+
+#[test]
+fn system_a_script_may_unhide_a_changed_photo_that_was_never_in_the_album() {
+    let home = with_photos();
+    let node = home.serve();
+    wait_for_job(&node.client(), "things", 2);
+    visitor_of("thing:dog", &home, &node);
+    let node = restart_on_battery(&home, node);
+
+    let original = fs::read(home.folder(CAT)).unwrap();
+    save_cat(&home, &original, "dc:subject", "pets");
+    house::settle();
+    let id = search(&node.client(), "\"c1.png\"")[0]["id"].clone();
+    let id = id.as_str().unwrap();
+    home.json(["edit", id, "--hide", "on"]);
+    home.json(["edit", id, "--hide", "off"]);
+    let cat = home.json(["show", id]);
+    assert_eq!(cat["versions"].as_array().unwrap().len(), 2);
+    assert_eq!(cat["hidden"], false);
+    assert_eq!(held_changes(&home), 0);
+}

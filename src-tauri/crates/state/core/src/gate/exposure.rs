@@ -188,7 +188,7 @@ async fn compare(
         let (name, _) = link.before.as_ref().unwrap_or(&link.after);
         let depends_on_findings = sent::depends_on_findings(searcher, album);
         let awaiting =
-            block_in_place(|| sent::awaiting_findings(searcher, before, album, &records))?;
+            block_in_place(|| sent::awaiting_findings(searcher, before, album, &records));
         // A new version has no findings yet, so the search can miss a photo that will return to the link after its
         // analysis. That concerns a photo that the link has shown until now, and one that was already waiting.
         let may_return = |was: &PhotoFile, photo: &PhotoFile| {

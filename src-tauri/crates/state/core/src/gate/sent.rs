@@ -179,24 +179,29 @@ pub(super) fn awaiting_findings(
     view: &View,
     album: &Album,
     photos: &[PhotoFile],
-) -> Result<HashSet<FileHash>> {
+) -> HashSet<FileHash> {
     let mut awaiting = HashSet::new();
     // Without a searcher, `among` already counts every changed photo as shown.
     let Some((searcher, search)) = searcher.zip(album.search.as_ref()) else {
-        return Ok(awaiting);
+        return awaiting;
     };
-    // A photo with only one version was never in the album, so it cannot return.
-    let changed = photos.iter().filter(|photo| photo.versions.len() > 1);
+    // A photo with only one version has not left the album. Hidden and trashed photos are never analysed, so their
+    // missing findings say nothing about the album.
+    let changed = photos
+        .iter()
+        .filter(|photo| photo.versions.len() > 1 && is_shown(photo));
     let changed = Vec::from_iter(changed.map(|photo| photo.id));
     // A search that is not valid finds nothing.
     if !changed.is_empty()
         && let Ok(query) = query::parse(searcher, search)
     {
         for kind in query.asks_for() {
-            awaiting.extend(searcher.findings.unanalysed(view, kind, &changed)?);
+            // Unreadable findings must not stop an edit such as hiding a photo, so all these photos then count.
+            let unanalysed = searcher.findings.unanalysed(view, kind, &changed);
+            awaiting.extend(unanalysed.unwrap_or_else(|_| changed.clone()));
         }
     }
-    Ok(awaiting)
+    awaiting
 }
 
 /// The version of a photo that a link sends as its original. That is the latest version into which no other program has
