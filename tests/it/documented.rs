@@ -23,6 +23,7 @@ pub fn pages() -> Vec<(PathBuf, String)> {
     let top = [
         "README.md",
         "ARCHITECTURE.md",
+        "CHANGELOG.md",
         "CONTRIBUTING.md",
         "SECURITY.md",
         "scripts/README.md",
