@@ -49,6 +49,9 @@ pub(crate) enum Failure {
     /// The user declined the confirmation.
     #[error("nothing was changed")]
     NotAgreed,
+    /// The change needs a confirmation, and nobody can be asked.
+    #[error("nothing was changed: to go ahead, repeat the command with --yes")]
+    NeedsYes,
     /// A link would show more photos, and nobody can be asked.
     #[error("nothing was changed: revoke the link, or repeat the command with --yes")]
     NotShared,

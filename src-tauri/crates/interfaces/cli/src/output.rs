@@ -47,6 +47,18 @@ impl Output {
         !yes && !self.json && stdin().is_terminal() && stderr().is_terminal()
     }
 
+    /// Gets the consent for which the app would ask: from `--yes`, or else from the person at the terminal.
+    ///
+    /// # Errors
+    /// The person declines, or nobody can be asked.
+    pub(crate) async fn confirm(&self, question: &str, yes: bool) -> Result<()> {
+        if self.asks(yes) {
+            self.agreed(question).await
+        } else {
+            yes.then_some(()).ok_or(Failure::NeedsYes)
+        }
+    }
+
     /// Asks for confirmation at the terminal.
     ///
     /// # Errors

@@ -6,7 +6,7 @@ use kinfolio_api_types::labels::{Defined, FieldBody, FieldKind, Fields};
 
 use crate::api::{Api, encoded};
 use crate::failure::Result;
-use crate::output::{Output, grouped, push_line, safe};
+use crate::output::{Output, counted, grouped, print_error, push_line, safe};
 
 #[derive(Debug, Args)]
 pub(crate) struct FieldsArgs {
@@ -33,6 +33,9 @@ pub(crate) enum FieldsCommand {
         /// Its name
         #[arg(value_name = "NAME")]
         name: String,
+        /// Do not ask for confirmation if photos have values of the field
+        #[arg(long)]
+        yes: bool,
     },
 }
 
@@ -68,7 +71,17 @@ pub(crate) async fn run(api: &Api, args: &FieldsArgs, output: &Output) -> Result
             };
             api.post(path, &body).await?
         }
-        Some(FieldsCommand::Remove { name }) => {
+        Some(FieldsCommand::Remove { name, yes }) => {
+            let all: Fields = api.get(path).await?;
+            let mut fields = all.fields.iter();
+            if let Some(field) = fields.find(|field| field.name == *name && field.count > 0) {
+                let photos = counted(field.count, "photo", "photos");
+                print_error(&format!(
+                    "kinfolio: the values of “{}” will no longer be shown for {photos}",
+                    safe(name)
+                ));
+                output.confirm("Remove the field?", *yes).await?;
+            }
             api.delete(&format!("{path}/{}", encoded(name))).await?
         }
     };

@@ -110,10 +110,9 @@ pub(crate) async fn run(api: &Api, args: &InPlaceArgs, output: &Output) -> Resul
                     "These photos will then be only in your folder and in the backup, and no longer count as safe."
                 }
             });
-            if output.asks(*yes) && folder.spare_copies > 0 {
-                output
-                    .agreed(&format!("Free {}?", bytes(folder.spare_bytes)))
-                    .await?;
+            if folder.spare_copies > 0 {
+                let question = format!("Free {}?", bytes(folder.spare_bytes));
+                output.confirm(&question, *yes).await?;
             }
             let _: FoldersInPlace = api.post(&route(folder, "free-room"), &()).await?;
             output.print(&wait_for(api, &folder.id, output).await?, describe_freed)

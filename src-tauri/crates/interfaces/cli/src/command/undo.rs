@@ -27,9 +27,7 @@ async fn undo(api: &Api, args: &UndoArgs, output: &Output) -> Result<UndoDone> {
         && foreseen.gone > 0
     {
         print_error(&format!("kinfolio: {}", gone(&foreseen)));
-        if output.asks(args.yes) {
-            output.agreed("Undo it now?").await?;
-        }
+        output.confirm("Undo it now?", args.yes).await?;
     }
     let route = (hyper::Method::POST, "/api/v1/undo");
     crate::sharing::send_unasked(api, route, &(), output, args.yes).await
