@@ -57,7 +57,13 @@ fn removing_the_only_holder_of_originals_needs_confirmation() {
         (&foreseen["gone"], &foreseen["photos"]),
         (&json!(1), &json!(1))
     );
-    let ran = home.run(["undo"]);
+    let refused = home.run(["undo"]).exited(1);
+    assert!(
+        refused.stderr.ends_with("repeat the command with --yes\n"),
+        "{refused:?}"
+    );
+    assert_eq!(undoing(&client), foreseen, "nothing is undone");
+    let ran = home.run(["undo", "--yes"]);
     assert_snapshot!("undo_without_the_original", transcript(&home, &ran));
 }
 
@@ -123,7 +129,7 @@ fn an_undo_reports_photos_whose_original_is_lost() {
     );
     assert_eq!(foreseen["gone_names"], json!([name]));
     assert_eq!(foreseen["change"], json!({ "trash": true }));
-    let ran = home.run(["undo"]);
+    let ran = home.run(["undo", "--yes"]);
     assert_snapshot!("undo_after_a_purge", transcript(&home, &ran));
     // The import is what it takes back next: that brings nothing out of the trash.
     assert_eq!(undoing(&client)["gone"], 0);

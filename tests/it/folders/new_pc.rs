@@ -171,8 +171,12 @@ fn a_restore_that_has_copied_everything_frees_the_room_except_for_what_is_in_dou
         .unwrap()
         .set_modified(modified)
         .unwrap();
+    let refused = family.answer("free-room", "Photos", None).exited(1);
+    assert!(refused.stderr.contains("--yes"), "{refused:?}");
+    assert_eq!(family.copies(), 12);
     let freed = family
-        .answer("free-room", "Photos", None)
+        .pc
+        .run(["in-place", "free-room", "Photos", "--yes"])
         .succeeded()
         .stdout;
     assert!(freed.starts_with("10 copies were deleted"), "{freed}");
@@ -187,7 +191,10 @@ fn no_room_is_freed_without_a_backup_on_another_disk() {
     ran(family.pc.command(["import"]).arg(&family.folder)).succeeded();
     wait();
     family.backup.unplug();
-    let refused = family.answer("free-room", "Photos", None).exited(1);
+    let refused = family
+        .pc
+        .run(["in-place", "free-room", "Photos", "--yes"])
+        .exited(1);
     assert!(refused.stderr.contains("is not finished"), "{refused:?}");
     let beside = family.disk.root().join("Backup");
     fs::create_dir(&beside).unwrap();
