@@ -324,7 +324,7 @@ pub(crate) async fn members(library: &Library, name: &str) -> Result<Members> {
         to: None,
     };
     let read = move |view: &View| {
-        // The search also finds albums whose names differ only in case or accents.
+        // If this album has no photos, the search finds an album whose name differs only in case.
         let mut members = view.labelled(&label)?;
         members.extend(matching);
         let mut photos = Vec::with_capacity(found.len());

@@ -1,6 +1,7 @@
 //! Changes photos. Up to [`PHOTOS_MAX`] change in one atomic batch, and more in parts.
 
 use kinfolio_catalog::{LabelKind, LibraryEdit, PhotoChange, SettingsChange, WallTime};
+use kinfolio_common::limits::CHANGE_LABELS_MAX;
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
 use kinfolio_core::gate::Gate;
@@ -16,6 +17,7 @@ use crate::error::EditError;
 use crate::{Library, fields, pictures};
 
 pub use kinfolio_core::gate::Share;
+pub use kinfolio_core::reading::near_misses;
 pub use kinfolio_core::reading::selection::{PHOTOS_MAX, Selection};
 pub use kinfolio_core::writing::submit::{CommitState, Done};
 
@@ -109,13 +111,24 @@ async fn affected(
 async fn as_known(core: &Core, change: PhotoChange) -> Result<PhotoChange> {
     let known = core.read(move |view| {
         let of = |list, labels| labels::as_known(view, list, labels);
+        // `tag:sea` finds the photos with `Sea` too, so removing `sea` must remove both.
+        let removed = |list, labels: Vec<String>, added: &[String]| -> Result<Vec<String>> {
+            let mut others = labels::spellings(view, list, &labels)?;
+            let mut labels = of(list, labels)?;
+            others.retain(|other| !labels.contains(other) && !added.contains(other));
+            labels.extend(others);
+            labels.truncate(CHANGE_LABELS_MAX);
+            Ok(labels)
+        };
+        let add_tags = of(LabelKind::Tags, change.add_tags)?;
+        let add_people = of(LabelKind::People, change.add_people)?;
         Ok(PhotoChange {
-            add_tags: of(LabelKind::Tags, change.add_tags)?,
-            remove_tags: of(LabelKind::Tags, change.remove_tags)?,
+            remove_tags: removed(LabelKind::Tags, change.remove_tags, &add_tags)?,
             add_albums: of(LabelKind::Albums, change.add_albums)?,
             remove_albums: of(LabelKind::Albums, change.remove_albums)?,
-            add_people: of(LabelKind::People, change.add_people)?,
-            remove_people: of(LabelKind::People, change.remove_people)?,
+            remove_people: removed(LabelKind::People, change.remove_people, &add_people)?,
+            add_tags,
+            add_people,
             ..change
         })
     });

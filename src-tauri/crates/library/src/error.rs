@@ -3,7 +3,7 @@
 use std::io;
 use std::sync::Arc;
 
-use kinfolio_catalog::FileHash;
+use kinfolio_catalog::{FileHash, LabelKind};
 use kinfolio_core::error::{Code, FeatureError};
 use kinfolio_node::DeviceId;
 use kinfolio_pixels::ffmpeg::FfmpegError;
@@ -134,6 +134,16 @@ pub enum EditError {
         /// The first of them.
         id: FileHash,
     },
+    /// No label has this spelling, but some have a similar one.
+    #[error("there is no {list} `{label}`: did you mean `{}`?", .similar.join("` or `"))]
+    LabelSimilar {
+        /// The list that was searched.
+        list: LabelKind,
+        /// The name as given.
+        label: String,
+        /// The labels that resemble it.
+        similar: Vec<String>,
+    },
     /// The household has not defined this custom field.
     #[error("the household has no field `{name}` ({known}): define it first")]
     FieldUnknown {
@@ -198,6 +208,7 @@ impl FeatureError for EditError {
             Self::BadTime { .. } => Code::BadInput("bad_change"),
             Self::NotInTrash { .. } => Code::Conflict("not_in_trash"),
             Self::LastCopy { .. } => Code::Conflict("last_copy"),
+            Self::LabelSimilar { .. } => Code::NotFound("label_unknown"),
             Self::FieldUnknown { .. } => Code::NotFound("field_unknown"),
             Self::FieldAlike { .. } => Code::Conflict("field_alike"),
             Self::SearchUnknown { .. } => Code::NotFound("search_unknown"),

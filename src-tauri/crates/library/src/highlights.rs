@@ -48,7 +48,7 @@ pub async fn of(library: &Library, among: Among, count: usize, purpose: Purpose)
     let library = library.without_hidden();
     let mut all = match among {
         Among::Search(text) => {
-            let newest_first = query::all(library.searcher(), &text, true).await?;
+            let newest_first = query::all_similar(library.searcher(), &text).await?;
             newest_first.into_iter().rev().collect()
         }
         Among::Album(name) => albums::members(&library, &albums::known(&library, &name).await?)
@@ -98,7 +98,7 @@ async fn left_out(library: &Library) -> Result<HashSet<FileHash>> {
     let mut photos = HashSet::new();
     for (name, text) in settings(library.core()).searches {
         if name.starts_with(LEFT_OUT) {
-            match query::all(library.searcher(), &text, true).await {
+            match query::all_similar(library.searcher(), &text).await {
                 // Its field may have been removed since.
                 Err(LibraryError::BadQuery(_)) => {}
                 found => photos.extend(found?),

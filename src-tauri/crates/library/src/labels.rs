@@ -2,15 +2,18 @@
 //!
 //! Each change is one edit in the ledger, however many photos have the label.
 
-use kinfolio_catalog::{LabelKind, LabelRename, LibraryEdit};
+use kinfolio_catalog::{LabelKind, LabelRename, LibraryEdit, View};
 use kinfolio_core::error::{LibraryError, Result};
+use kinfolio_core::reading::labels::spellings;
+use kinfolio_core::reading::near_misses;
 use kinfolio_core::writing::submit::Done;
 
 use crate::Library;
 use crate::action::Action;
 use crate::edit::Share;
+use crate::error::EditError;
 
-pub use kinfolio_core::reading::labels::{as_known, known, list, shared_albums};
+pub use kinfolio_core::reading::labels::{as_known, is_same_name, known, list, shared_albums};
 
 /// Creates a label without photos. Does nothing if it already exists.
 ///
@@ -42,8 +45,9 @@ pub async fn rename(
     share: Share,
 ) -> Result<Done> {
     let to = to.map(|to| list.label(to)).transpose()?;
-    let from = known(library.core(), list, list.label(from)?).await?;
-    let moved = LabelRename { list, from, to };
+    let from = list.label(from)?;
+    let spelled = move |view: &View| as_spelled(view, LabelRename { list, from, to });
+    let moved = library.core().read(spelled).await?;
     let asked = moved.clone();
     let found = library.core().read(move |view| {
         let labels = view.labels(asked.list)?.into_iter();
@@ -52,8 +56,8 @@ pub async fn rename(
     });
     let (labels, photos) = found.await?;
     if labels.is_empty() && photos == 0 {
-        let label = moved.from;
-        return Err(LibraryError::LabelUnknown { list, label });
+        let refuse = move |view: &View| unknown(view, list, moved.from);
+        return Err(library.core().read(refuse).await?);
     }
     if moved.to.as_ref() == Some(&moved.from) {
         return Ok(Done::nothing(library.core()));
@@ -63,4 +67,31 @@ pub async fn rename(
     }
     let action = Action::allowed(library, vec![LibraryEdit::LabelMoved(moved)], share).await?;
     action.write(library, photos).await
+}
+
+/// The rename with both names as the household spells them.
+fn as_spelled(view: &View, mut moved: LabelRename) -> Result<LabelRename> {
+    // With both `Sea` and `sea` in the list, `SEA` stays unknown, because it does not say which of them is meant.
+    if let [only] = &spellings(view, moved.list, &[moved.from.clone()])?[..] {
+        moved.from.clone_from(only);
+    }
+    // A label can change the case of its own name. Any other name that exists already means a merge.
+    if let Some(to) = moved.to.take_if(|to| !is_same_name(to, &moved.from)) {
+        moved.to = as_known(view, moved.list, vec![to])?.pop();
+    }
+    Ok(moved)
+}
+
+/// The error for a label that does not exist.
+fn unknown(view: &View, list: LabelKind, label: String) -> Result<LibraryError> {
+    let similar = near_misses::labels(view, list, &label)?;
+    if similar.is_empty() {
+        return Ok(LibraryError::LabelUnknown { list, label });
+    }
+    Ok(EditError::LabelSimilar {
+        list,
+        label,
+        similar,
+    }
+    .into())
 }

@@ -15,7 +15,7 @@ use async_trait::async_trait;
 use kinfolio_catalog::{FileHash, View};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::services::{Findings, Look};
-use kinfolio_search::{Asked, Pattern, Query, Recognised, Searchable, Sort, folded};
+use kinfolio_search::{Asked, Pattern, Query, Recognised, Sort, folded};
 use kinfolio_vision::groups::Groups;
 use kinfolio_vision::things::{self, Thing};
 use kinfolio_vision::{Job, ModelId};
@@ -228,8 +228,9 @@ fn suggested(groups: &Groups, pattern: &Pattern<'_>) -> Vec<FileHash> {
         .all
         .iter()
         .map_while(|(id, group)| Some((id.name()?, group)));
+    let everybody: Vec<&str> = people.clone().map(|(name, _)| name).collect();
     let meant = people.filter(|(name, group)| {
-        !group.suggestions().is_empty() && pattern.is_in(&Searchable::new(name))
+        !group.suggestions().is_empty() && pattern.means_person(name, &everybody)
     });
     meant
         .flat_map(|(_, group)| group.suggestions())

@@ -7,9 +7,9 @@
 //! further photos arrive.
 
 use kinfolio_catalog::{FileHash, Guess, LabelKind, Position};
-use kinfolio_search::folded;
 use kinfolio_search::homes::km;
 use kinfolio_search::journey::STOP_KM;
+use kinfolio_search::name_key;
 
 use crate::hashing::HashMap;
 use crate::proposal::{Card, Proposal, Reason, Step};
@@ -61,7 +61,7 @@ impl<'s> Albums<'s> {
             spellings: sizes
                 .iter()
                 .rev()
-                .map(|(name, _)| (folded(name), *name))
+                .map(|(name, _)| (name_key(name), *name))
                 .collect(),
             sizes: sizes.into_iter().collect(),
         }
@@ -91,7 +91,7 @@ impl<'s> Albums<'s> {
         let accepted = answered(true);
         let dismissed = answered(false);
         let name = LabelKind::Albums.label(name).ok()?;
-        let same_name = self.spellings.get(&folded(&name)).copied();
+        let same_name = self.spellings.get(&name_key(&name)).copied();
         let photos_per_album = by_frequency(
             group
                 .iter()

@@ -14,7 +14,7 @@ use kinfolio_catalog::{FileHash, Precision};
 use kinfolio_environment::now_ms;
 use kinfolio_formats::folder_name;
 use kinfolio_search::calendar::date_of;
-use kinfolio_search::folded;
+use kinfolio_search::{folded, is_same_name, name_key};
 
 use crate::albums::{Albums, Group};
 use crate::hashing::HashSet;
@@ -119,7 +119,7 @@ pub(crate) fn propose(
                 .is_none_or(|days| days.end() - days.start() <= OCCASION_DAYS);
             (is_direct || is_short).then(|| {
                 (
-                    folded(&name),
+                    name_key(&name),
                     Occasion {
                         path,
                         name,
@@ -195,7 +195,7 @@ fn merge_same_time(mut namesakes: Vec<Occasion<'_>>) -> Vec<Occasion<'_>> {
             }),
             None => distinct.iter_mut().find(|other| {
                 let parent_name = other.parent_name().zip(next.parent_name());
-                parent_name.is_none_or(|(left, right)| folded(left) == folded(right))
+                parent_name.is_none_or(|(left, right)| is_same_name(left, right))
             }),
         };
         let Some(same) = same else {
@@ -248,7 +248,7 @@ fn distinct_names(namesakes: &[Occasion<'_>]) -> Vec<String> {
         Vec::from_iter(namesakes.iter().map(name))
     });
     let are_distinct = |names: &&Vec<String>| {
-        let different: HashSet<_> = names.iter().map(|name| folded(name)).collect();
+        let different: HashSet<_> = names.iter().map(|name| name_key(name)).collect();
         different.len() == names.len()
     };
     all.iter().find(are_distinct).unwrap_or(&all[2]).clone()

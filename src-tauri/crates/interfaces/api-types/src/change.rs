@@ -12,6 +12,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use super::adjustments::AdjustmentsBody;
 use super::faces::FaceMarkBody;
+use super::search::AlternativeBody;
 use super::{State, moment};
 
 /// A change of one or more photos; absent fields stay unchanged.
@@ -232,6 +233,9 @@ pub struct EditsDone {
     /// photo has no such RAW file, video or original.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub stayed: Vec<String>,
+    /// If the query matches no photo: the same query with similar names, such as the tag `never delete` for `delete`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub did_you_mean: Vec<AlternativeBody>,
 }
 
 impl From<Done> for EditsDone {
@@ -242,6 +246,7 @@ impl From<Done> for EditsDone {
             photos: done.photos,
             unchanged: false,
             stayed: Vec::new(),
+            did_you_mean: Vec::new(),
         }
     }
 }

@@ -32,8 +32,8 @@ pub struct SearchParams {
     /// JPEG.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub group: bool,
-    /// `false`: plurals, parts of compound words and sentences count only if the query has `match:forms`, as in
-    /// stored searches and in queries that edit, export or delete.
+    /// `false`: the query means what it means in an edit, an export, a purge or a smart album. Names must match as a
+    /// whole and as they were typed, and typos and suggested people do not count.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub forms: Option<bool>,
     /// `true`: in place of the matches, the further photos that a model takes for what the query describes, the best
@@ -78,7 +78,8 @@ pub struct SearchResults {
     /// Everyday words in the query that have a meaning, such as `june 2011` or `5 stars`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub phrases: Vec<PhraseBody>,
-    /// Near misses of words that are exactly a person, a tag, an album or a country.
+    /// Near misses of words that are exactly a person, a tag, an album or a country. With `forms=false` and no match:
+    /// the same query with similar names.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub did_you_mean: Vec<AlternativeBody>,
     /// The people and places that words of the query name.

@@ -9,6 +9,7 @@ pub mod change_feed;
 pub mod earlier_values;
 pub mod file_names;
 pub mod labels;
+pub mod near_misses;
 pub mod photo;
 pub mod query;
 pub mod selection;

@@ -3,6 +3,7 @@
 //! Scores are fixed numbers for how well a word matches. They depend only on the photo and the query, so the pages of
 //! a search stay in order while photos are added or removed.
 
+mod names;
 mod text;
 
 use std::ops::{Bound, RangeInclusive};
@@ -15,16 +16,15 @@ use tantivy::{Term, i64_to_u64};
 
 use crate::alike::Alike;
 use crate::filter::Filter;
-use crate::fold;
 use crate::geo::{self, Circle, Rectangle};
 use crate::homes::Homes;
 use kinfolio_catalog::senders::NamedSender;
 
-use crate::label_parts::{self, LabelNames};
+use crate::label_parts::LabelNames;
 use crate::marks::Bit;
-use crate::own;
+use crate::own::{self, Between};
 use crate::query::{
-    FieldCondition, Flag, Label, Node, NumberField, Numbers, Own, Query, TextField, Words,
+    FieldCondition, Flag, Node, NumberField, Numbers, Own, Query, TextField, Words,
 };
 use crate::schema::Fields;
 use crate::vocabulary::Vocabulary;
@@ -54,6 +54,8 @@ pub(crate) struct Compiler<'a> {
     pub(crate) is_excluding: bool,
     /// Whether words do not count in the names that Tidy up has given to trips.
     pub(crate) skips_trip_names: bool,
+    /// The labels of people whose names only resemble the one that is being compiled.
+    pub(crate) other_people: &'a [u32],
 }
 
 impl Compiler<'_> {
@@ -70,6 +72,11 @@ impl Compiler<'_> {
         let excluded = excluded.map(|bit| Filter::Not(Box::new(Filter::Bit(bit))));
         let root = query.root.as_ref();
         Filter::all(excluded.chain([root.map_or(Filter::EVERYTHING, |root| self.node(root))]))
+    }
+
+    /// Whether the part that is being compiled must match as it was typed, see [`Query::exactly`].
+    fn is_exact(&self) -> bool {
+        self.query.is_exact && !self.is_excluding
     }
 
     fn node(&self, node: &Node) -> Filter {
@@ -99,12 +106,12 @@ impl Compiler<'_> {
                     TextField::Folder if self.has_forms() => self.fields.folders,
                     TextField::Folder => self.fields.folder,
                     TextField::Place => return self.in_place(words),
-                    TextField::Person => self.fields.person,
+                    TextField::Person => return self.person(words),
                 };
                 self.unscored_words(field, words)
             }
-            Node::Tag(tag) => self.label(self.fields.tag, tag, &self.labels.tags),
-            Node::Album(album) => self.label(self.fields.album, album, &self.labels.albums),
+            Node::Tag(tag) => self.tag(tag),
+            Node::Album(album) => self.album(album),
             Node::Own(own) => self.own(own),
             Node::Number(field, numbers) => {
                 let field = match field {
@@ -189,12 +196,6 @@ impl Compiler<'_> {
         Filter::all([Filter::Labelled(albums), Filter::Not(Box::new(with_home))])
     }
 
-    fn label(&self, field: Field, label: &Label, names: &[String]) -> Filter {
-        let meant = label_parts::meant(label, names);
-        let labels = |name: &String| self.vocabulary.labels.with_term(field, name);
-        Filter::Labelled(meant.iter().flat_map(labels).collect())
-    }
-
     /// Photos that were surely taken on these days of some year.
     fn days(&self, first: u64, last: u64) -> Filter {
         Filter::all(
@@ -206,44 +207,47 @@ impl Compiler<'_> {
         let values = self.fields.own_values;
         match &own.holds {
             FieldCondition::Anything => token(values, &own::any(&own.name)),
-            FieldCondition::Words(words, number) => {
-                let tokens = words.tokens.iter();
-                let words = Words {
-                    tokens: tokens.map(|token| own::word(&own.name, token)).collect(),
-                    ..*words
-                };
-                let mut ways = vec![self.unscored_words(self.fields.own, &words)];
+            FieldCondition::Words(words, number, days) => {
+                let mut ways = Vec::new();
+                if self.is_exact() {
+                    ways.push(token(values, &own::whole(&own.name, &words.typed)));
+                    // `2019-07` is no part of the value 2019-07-14, but the month in which that day lies.
+                    let period = Between {
+                        numbers: None,
+                        days: days.clone(),
+                    };
+                    ways.push(Filter::all([
+                        self.own_between(&own.name, &period),
+                        self.own_words(&own.name, words),
+                    ]));
+                } else {
+                    ways.push(self.own_words(&own.name, words));
+                }
                 ways.extend(number.map(|number| token(values, &own::number(&own.name, number))));
                 Filter::Any(ways)
             }
-            FieldCondition::Between(between) => {
-                let term = |text: &String| Term::from_field_text(values, text);
-                let range = |(from, to): &(Bound<String>, Bound<String>)| {
-                    self.by_tantivy(&RangeQuery::new(
-                        from.as_ref().map(term),
-                        to.as_ref().map(term),
-                    ))
-                };
-                Filter::Any(between.ranges(&own.name).iter().map(range).collect())
-            }
+            FieldCondition::Between(between) => self.own_between(&own.name, between),
         }
     }
 
-    /// Photos added by devices whose id starts with the text, or whose name contains its words.
-    fn device(&self, wanted: &str) -> Filter {
-        let words = fold::tokens(wanted);
-        let named = |name: &str| {
-            let name = fold::tokens(name);
-            !words.is_empty() && words.iter().all(|word| name.contains(word))
+    fn own_words(&self, name: &str, words: &Words) -> Filter {
+        let tokens = words.tokens.iter();
+        let words = Words {
+            tokens: tokens.map(|token| own::word(name, token)).collect(),
+            ..words.clone()
         };
-        let is_wanted =
-            |(id, name): &&(DeviceId, String)| id.to_string().starts_with(wanted) || named(name);
-        let wanted = self.devices.iter().filter(is_wanted);
-        Filter::Any(
-            wanted
-                .map(|(id, _)| token(self.fields.device, &id.to_string()))
-                .collect(),
-        )
+        self.unscored_words(self.fields.own, &words)
+    }
+
+    fn own_between(&self, name: &str, between: &Between) -> Filter {
+        let term = |text: &String| Term::from_field_text(self.fields.own_values, text);
+        let range = |(from, to): &(Bound<String>, Bound<String>)| {
+            self.by_tantivy(&RangeQuery::new(
+                from.as_ref().map(term),
+                to.as_ref().map(term),
+            ))
+        };
+        Filter::Any(between.ranges(name).iter().map(range).collect())
     }
 
     /// A photo whose time of arrival is not known yet counts as added today.
@@ -262,28 +266,6 @@ impl Compiler<'_> {
             .is_today_in(period)
             .then_some(Filter::Range(self.fields.added, u64::MAX..=u64::MAX));
         Filter::Any([decided].into_iter().chain(pending).collect())
-    }
-
-    /// Photos from the sender with this key, or from those whose names contain its words.
-    fn sender(&self, wanted: &str) -> Filter {
-        let words = fold::tokens(wanted);
-        let is_named = |sender: &&NamedSender| {
-            let name = fold::tokens(&sender.name);
-            !words.is_empty() && words.iter().all(|word| name.contains(word))
-        };
-        let by_key = u64::from_str_radix(wanted, 16)
-            .ok()
-            .filter(|_| wanted.len() == 16);
-        let keys = self
-            .senders
-            .iter()
-            .filter(is_named)
-            .map(|sender| sender.key)
-            .chain(by_key);
-        Filter::Any(
-            keys.map(|key| Filter::Range(self.fields.sender, key..=key))
-                .collect(),
-        )
     }
 
     fn any_term(&self, terms: impl Iterator<Item = Term>) -> Filter {

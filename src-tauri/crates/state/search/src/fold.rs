@@ -1,6 +1,7 @@
 //! Normalises text for searching: without case, accents and punctuation.
 //!
-//! Both the index and queries use this module, so they always match.
+//! Both the index and queries use this module, so they always match. It never decides whether two names are the same:
+//! [`crate::as_typed`] does.
 
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
@@ -49,7 +50,7 @@ pub(crate) fn spellings(text: &str) -> Vec<Vec<String>> {
     spellings
 }
 
-fn close(tokens: &mut Vec<String>, word: &mut String) {
+pub(crate) fn close(tokens: &mut Vec<String>, word: &mut String) {
     if !word.is_empty() {
         tokens.push(word.chars().take(TOKEN_CHARS_MAX).collect());
         word.clear();
@@ -109,7 +110,7 @@ pub(crate) fn path_and_above(tag: &str) -> Vec<String> {
     ends.map(|end| path[..end].to_owned()).collect()
 }
 
-fn stands_alone(c: char) -> bool {
+pub(crate) fn stands_alone(c: char) -> bool {
     matches!(c,
         '\u{2600}'..='\u{27bf}'         // older pictographs
         | '\u{3040}'..='\u{30ff}'       // Hiragana, Katakana

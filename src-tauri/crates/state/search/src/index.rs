@@ -400,6 +400,7 @@ impl Index {
             homes: &homes,
             is_excluding: false,
             skips_trip_names: false,
+            other_people: &[],
             withholds_hidden: !view.shows_hidden(),
             labels: &LabelNames::needed_for(query, view)?,
         };

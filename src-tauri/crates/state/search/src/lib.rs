@@ -5,6 +5,7 @@
 
 pub mod alike;
 pub mod arrivals;
+mod as_typed;
 pub mod calendar;
 mod cameras;
 mod compile;
@@ -40,10 +41,12 @@ mod whereabouts;
 mod words;
 
 pub use alike::Alike;
+pub use as_typed::{is_same_name, name_key};
 pub use cursor::CursorError;
 pub use fold::fold as folded;
 pub use index::{Index, IndexError};
 pub use known_words::Alternative;
+pub use label_parts::resembles;
 pub use map::Cluster;
 pub use marks::numbering::Facets;
 pub use names::Named;
@@ -51,6 +54,6 @@ pub use page::Page;
 pub use periods::Periods;
 pub use place_terms::{PlaceNode, of_trip as place_of_trip};
 pub use query::{
-    Asked, Meaning, Pattern, Phrase, Query, QueryError, Recognised, Searchable, Sort, Understood,
-    messages,
+    Asked, Meaning, Pattern, Phrase, Query, QueryError, Recognised, Searchable, Sort, TypedName,
+    Understood, messages,
 };

@@ -10,6 +10,7 @@ use kinfolio_catalog::field;
 use tantivy::Searcher;
 use tantivy::schema::Field;
 
+use crate::as_typed::name_key;
 use crate::fold::fold;
 
 /// Separates a field's name from its value; occurs in neither.
@@ -26,6 +27,11 @@ pub(crate) fn word(name: &str, token: &str) -> String {
 /// The term for a field with any value.
 pub(crate) fn any(name: &str) -> String {
     fold(name)
+}
+
+/// The term for the whole value of a field, as it was typed.
+pub(crate) fn whole(name: &str, value: &str) -> String {
+    format!("{}{END}v{}", fold(name), name_key(value.trim()))
 }
 
 /// The term for a number in a field.
@@ -50,7 +56,7 @@ pub(crate) fn day(name: &str, day: i64) -> String {
 
 /// All terms of a value except its words.
 pub(crate) fn values(name: &str, value: &str) -> Vec<String> {
-    let mut values = vec![any(name)];
+    let mut values = vec![any(name), whole(name, value)];
     values.extend(field::number(value).map(|found| number(name, found)));
     values.extend(field::date(value).map(|date| day(name, field::days(date))));
     values

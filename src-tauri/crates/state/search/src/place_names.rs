@@ -51,6 +51,8 @@ pub(crate) struct InRow<'a> {
     /// Whether the end of the row may be the beginning of any name.
     pub(crate) completes_names: bool,
     pub(crate) typos: bool,
+    /// Whether it may be one word of a longer name, such as Garmisch.
+    pub(crate) may_be_part: bool,
 }
 
 /// The terms of the areas that fit a word: wholly, by their beginning, and with a typo.
@@ -188,6 +190,9 @@ impl PlaceNames {
                     .into_iter()
                     .filter(|_| !own_key.is_empty()),
             );
+        }
+        if !asked.may_be_part {
+            return;
         }
         // "Cabin in Norway" is a name of the household, and is found by each of its words.
         let words = [&self.words, &self.former_words]

@@ -19,10 +19,11 @@ use std::collections::BTreeMap;
 use std::ops::{Bound, Range};
 
 use jiff::civil::Date;
-use kinfolio_catalog::{FileHash, Safety};
+use kinfolio_catalog::{FileHash, LabelKind, Safety};
 pub use kinfolio_common::limits::{QUERY_CHARS_MAX, QUERY_DEPTH_MAX, QUERY_TERMS_MAX};
 use kinfolio_messages::Message;
 
+use crate::as_typed::{is_same_name, name_key};
 use crate::geo::{Circle, Rectangle};
 use crate::known_words::KnownWord;
 use crate::own::Between;
@@ -48,6 +49,9 @@ pub struct Query {
     pub(crate) known: Vec<KnownWord>,
     /// How much its words mean, if that was asked for.
     pub(crate) matching: Option<Matching>,
+    /// See [`Query::exactly`].
+    pub(crate) is_exact: bool,
+    typed_names: Vec<TypedName>,
     /// The day on which it was typed.
     today: Option<Date>,
     names: Names,
@@ -86,6 +90,17 @@ pub struct Phrase {
     pub meaning: Meaning,
     /// Whether they are in quotes, so that only texts match.
     pub is_quoted: bool,
+}
+
+/// A word, or the value of a field, that a query looks for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TypedName {
+    /// Position of the whole term in the query, in characters.
+    pub at: Range<usize>,
+    /// The field as it was typed. `None` for words.
+    pub field: Option<String>,
+    /// The value or the words, without quotation marks.
+    pub text: String,
 }
 
 /// An error in a query, with its position.
@@ -149,7 +164,7 @@ pub(crate) enum Node {
     Device(String),
     /// Added in this span of local milliseconds.
     Added(Range<i64>),
-    /// Sent by the phone or device with this normalised name, or with this key in hex.
+    /// Sent by the phone or device with this name, or with this key in hex.
     Sender(String),
     /// A recognised thing. This and the next three match nothing until [`Query::recognise`] replaces them.
     Thing(Words),
@@ -170,10 +185,21 @@ pub(crate) enum Node {
 /// The name of a tag or album.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Label {
+    /// The name as it was typed, without white space around it or around the parts of a tag.
+    pub(crate) typed: String,
     /// The whole name, normalised.
     pub(crate) path: String,
     /// Its words in each spelling, if it may be a part of a name.
     pub(crate) part: Vec<Vec<String>>,
+}
+
+impl Label {
+    /// Whether `name` is this tag, or a tag that is nested in it.
+    pub(crate) fn is_or_contains(&self, name: &str) -> bool {
+        let name = name_key(name);
+        let rest = name.strip_prefix(&name_key(&self.typed));
+        rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+    }
 }
 
 /// A number of a photo.
@@ -214,8 +240,8 @@ pub struct FieldValueKind {
 pub(crate) enum FieldCondition {
     /// Any value.
     Anything,
-    /// These words, or this number.
-    Words(Words, Option<f64>),
+    /// These words, or this number. They may also spell a period, such as `2019-07`, given here in local milliseconds.
+    Words(Words, Option<f64>, Option<Range<i64>>),
     /// A number or date in a range.
     Between(Between),
 }
@@ -224,6 +250,8 @@ pub(crate) enum FieldCondition {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Words {
     pub(crate) tokens: Vec<String>,
+    /// The text from which they come.
+    pub(crate) typed: String,
     /// Whether the last token may be the start of a word.
     pub(crate) prefix: bool,
     /// Whether a single token may have one typo.
@@ -301,6 +329,23 @@ impl Query {
         }
     }
 
+    /// The same query for an action or a smart album, where nobody looks at the results first. What it looks for must
+    /// match as it was typed, and `person:` means a confirmed name.
+    ///
+    /// What it leaves out stays as wide as in a search, so it never finds a photo that the search would not. For
+    /// example, `tag:old -person:ann` misses the tag "old town", and still leaves out Anna.
+    pub fn exactly(self) -> Query {
+        Query {
+            is_exact: true,
+            ..self
+        }
+    }
+
+    /// The words and values that it looks for, without those that it leaves out.
+    pub fn typed_names(&self) -> &[TypedName] {
+        &self.typed_names
+    }
+
     /// The same query without archived photos, unless it has `is:archived`.
     pub fn without_archive(self) -> Query {
         Query {
@@ -360,11 +405,15 @@ impl Query {
 
     /// Whether it asks for a tag, an album or a person by its field.
     pub(crate) fn has_labels(&self) -> bool {
-        let is_label = |node: &Node| {
-            matches!(
-                node,
-                Node::Tag(_) | Node::Album(_) | Node::Within(TextField::Person, _)
-            )
+        LabelKind::ALL.into_iter().any(|list| self.has_label(list))
+    }
+
+    /// The same for one of these.
+    pub(crate) fn has_label(&self, list: LabelKind) -> bool {
+        let is_label = |node: &Node| match list {
+            LabelKind::Tags => matches!(node, Node::Tag(_)),
+            LabelKind::Albums => matches!(node, Node::Album(_)),
+            LabelKind::People => matches!(node, Node::Within(TextField::Person, _)),
         };
         self.root.as_ref().is_some_and(|root| root.any(&is_label))
     }
@@ -400,18 +449,10 @@ impl Query {
         &self.phrases
     }
 
-    /// Whether the name of a tag or album in it may be a part of one.
-    pub(crate) fn has_label_parts(&self) -> bool {
-        let is_part = |node: &Node| matches!(node, Node::Tag(label) | Node::Album(label) if !label.part.is_empty());
-        self.root.as_ref().is_some_and(|root| root.any(&is_part))
-    }
-
-    /// Whether it has an `album:` with this name, or with a part of it.
+    /// Whether it has an `album:` with this name.
     pub fn names_album(&self, name: &str) -> bool {
-        let path = crate::fold::path(name);
-        let is_part = |words: &Vec<String>| words.iter().all(|word| path.contains(word));
-        let fits = |label: &Label| label.path == path || label.part.iter().any(is_part);
-        let names = |node: &Node| matches!(node, Node::Album(label) if fits(label));
+        let names =
+            |node: &Node| matches!(node, Node::Album(label) if is_same_name(&label.typed, name));
         self.root.as_ref().is_some_and(|root| root.any(&names))
     }
 
@@ -462,7 +503,7 @@ impl Query {
     }
 
     /// Whether the query mentions the trash, which is otherwise excluded.
-    pub(crate) fn mentions_trash(&self) -> bool {
+    pub fn mentions_trash(&self) -> bool {
         let trash = |node: &Node| *node == Node::Flag(Flag::Trashed);
         self.root.as_ref().is_some_and(|root| root.any(&trash))
     }

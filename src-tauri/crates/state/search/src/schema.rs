@@ -16,7 +16,7 @@ use crate::query::Flag;
 use crate::rows;
 
 /// Version of the schema, of [`crate::fold`] and of the ids of areas. An index with another version is rebuilt.
-pub(crate) const FORMAT: u64 = 21 << 32 | kinfolio_places::DATA_VERSION as u64;
+pub(crate) const FORMAT: u64 = 22 << 32 | kinfolio_places::DATA_VERSION as u64;
 
 /// Names of columns.
 pub(crate) const TAKEN: &str = "taken";
@@ -49,6 +49,8 @@ pub(crate) struct Fields {
     /// The first one to three letters of each of those words. Short prefixes match so many words that checking each
     /// of them would take too long.
     pub(crate) beginning: Field,
+    /// How the words of other fields were typed, see [`crate::as_typed::terms`].
+    pub(crate) spelling: Field,
     pub(crate) camera: Field,
     pub(crate) lens: Field,
     /// The words in its first folder, and in all its folders.
@@ -72,7 +74,7 @@ pub(crate) struct Fields {
     pub(crate) person: Field,
     /// Words in custom fields, each prefixed with the field's name.
     pub(crate) own: Field,
-    /// The names of custom fields, alone and with numbers and dates, see [`crate::own`].
+    /// The names of custom fields, alone and with their values, see [`crate::own`].
     pub(crate) own_values: Field,
     camera_name: Field,
     place_name: Field,
@@ -122,6 +124,7 @@ impl Fields {
             text: schema.add_text_field("text", words.clone()),
             described: schema.add_text_field("described", beginnings.clone()),
             beginning: schema.add_text_field("beginning", beginnings),
+            spelling: schema.add_text_field("spelling", STRING),
             camera: schema.add_text_field("camera", words.clone()),
             lens: schema.add_text_field("lens", words.clone()),
             folder: schema.add_text_field("folder", words.clone()),

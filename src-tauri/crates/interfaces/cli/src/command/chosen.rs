@@ -122,29 +122,20 @@ pub(super) async fn chosen(
 
 impl QueryWords {
     /// Confirms that the photos found by plain words are the intended ones. At a terminal it asks. Elsewhere it
-    /// refuses if the words look like the name of a file that is not in the library. Returns whether it asked.
-    pub(super) async fn are_meant(&self, api: &Api, output: &Output, yes: bool) -> Result<bool> {
+    /// refuses if the words look like the name of a file that is not in the library.
+    pub(super) async fn are_meant(&self, api: &Api, output: &Output, yes: bool) -> Result<()> {
         let asks = output.asks(yes);
         if yes || (!asks && self.unnamed.is_none()) {
-            return Ok(false);
+            return Ok(());
         }
-        let parameters = [
-            ("q", self.query.as_str()),
-            ("limit", "1"),
-            ("forms", "false"),
-        ];
-        let path = with_parameters("/api/v1/search", &parameters);
-        let found = api
-            .with_progress(api.get::<SearchResults>(&path))
-            .await
-            .map_err(|failure| with_query(failure, &self.query))?;
+        let found = self.page(api, 1, None).await?;
         let photos = counted(found.total, "photo", "photos");
         let said = match (&self.unnamed, found.total) {
-            (None, 0 | 1) => return Ok(false),
+            (None, 0 | 1) => return Ok(()),
             (None, _) => format!("“{}” finds {photos}.", safe(&self.query)),
             (Some(unnamed), 0) => {
                 print_error(&format!("kinfolio: {unnamed}"));
-                return Ok(false);
+                return Ok(());
             }
             (Some(unnamed), _) => format!("{unnamed}; as search words it finds {photos}"),
         };
@@ -157,7 +148,26 @@ impl QueryWords {
             None => format!("{said} Continue with all of them?"),
             Some(_) => format!("{said}. Continue with them?"),
         };
-        output.agreed(&question).await.map(|()| true)
+        output.agreed(&question).await
+    }
+
+    /// One page of the photos that the query selects.
+    pub(super) async fn page(
+        &self,
+        api: &Api,
+        limit: u32,
+        cursor: Option<&str>,
+    ) -> Result<SearchResults> {
+        let limit = limit.to_string();
+        let mut parameters = vec![
+            ("q", self.query.as_str()),
+            ("limit", limit.as_str()),
+            ("forms", "false"),
+        ];
+        parameters.extend(cursor.map(|cursor| ("cursor", cursor)));
+        let path = with_parameters("/api/v1/search", &parameters);
+        let found = api.with_progress(api.get(&path)).await;
+        found.map_err(|failure| with_query(failure, &self.query))
     }
 
     /// Reports that an argument that looks like a file name is used as search words.

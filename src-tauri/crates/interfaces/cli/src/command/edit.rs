@@ -6,7 +6,7 @@ use kinfolio_api_types::change::{ChangeBody, EditsBody, EditsDone};
 use kinfolio_api_types::ledger::LedgerStatus;
 
 use super::chosen::{NameMatch, PhotoSelection, chosen};
-use super::search::with_query;
+use super::search::{did_you_mean, with_query};
 use crate::api::Api;
 use crate::arguments::{OnOff, query};
 use crate::failure::Result;
@@ -15,7 +15,7 @@ use crate::sharing;
 
 #[derive(Debug, Args)]
 pub(crate) struct EditArgs {
-    /// Photo ids or file names, or one query as for `search`; all selected photos change together
+    /// Photo ids or file names, or one query, which matches names exactly; all selected photos change together
     #[arg(required = true, value_name = "QUERY-or-ID", value_parser = query)]
     pub(crate) photos: Vec<String>,
     /// Add a tag; may be repeated
@@ -172,7 +172,10 @@ async fn apply(api: &Api, args: &EditArgs, output: &Output) -> Result<EditsDone>
 fn describe(done: &EditsDone) -> String {
     let photos = counted(done.photos, "photo", "photos");
     match (done.photos, done.state) {
-        (0, _) => "No photo matches; nothing was changed.\n".to_owned(),
+        (0, _) => format!(
+            "No photo matches; nothing was changed.\n{}",
+            did_you_mean(&done.did_you_mean)
+        ),
         (_, State::Committed) => {
             format!("{photos} changed in block {}.\n", grouped(done.height))
         }

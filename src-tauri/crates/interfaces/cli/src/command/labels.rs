@@ -6,10 +6,12 @@ use clap::{Args, Subcommand};
 use kinfolio_api_types::State;
 use kinfolio_api_types::change::EditsDone;
 use kinfolio_api_types::labels::{Counted, LabelChange, NewLabel};
+use kinfolio_library::catalog::{LabelKind, LabelRename};
+use kinfolio_library::labels::is_same_name;
 
 use crate::api::{Api, encoded};
 use crate::failure::Result;
-use crate::output::{Output, PASSED_ON, counted, grouped, push_line, safe};
+use crate::output::{Output, PASSED_ON, counted, grouped, print_error, push_line, safe};
 use crate::sharing;
 
 #[derive(Debug, Default, Args)]
@@ -34,7 +36,7 @@ pub(crate) enum LabelsCommand {
         /// Its new name
         #[arg(value_name = "TO")]
         to: String,
-        /// Do not ask for confirmation if a link will show more photos
+        /// Do not ask for confirmation if the two are merged, or if a link will show more photos
         #[arg(long)]
         yes: bool,
     },
@@ -43,7 +45,7 @@ pub(crate) enum LabelsCommand {
         /// Its name
         #[arg(value_name = "NAME")]
         name: String,
-        /// Do not ask for confirmation if a link will show more photos
+        /// Do not ask for confirmation; a script needs this
         #[arg(long)]
         yes: bool,
     },
@@ -78,14 +80,69 @@ pub(crate) async fn run(
             api.post(&path, &body).await?
         }
         Some(LabelsCommand::Rename { from, to, yes }) => {
+            if !yes {
+                ask(api, route, from, Some(to), output).await?;
+            }
             let body = LabelChange { name: to.clone() };
             sharing::send(api, (hyper::Method::PATCH, &one(from)), &body, output, *yes).await?
         }
         Some(LabelsCommand::Remove { name, yes }) => {
+            if !yes {
+                ask(api, route, name, None, output).await?;
+            }
             sharing::send(api, (hyper::Method::DELETE, &one(name)), &(), output, *yes).await?
         }
     };
     output.print(&done, describe)
+}
+
+/// Asks before a label is removed or merged, as the app does. The library itself refuses a name that it does not have.
+async fn ask(api: &Api, route: &str, from: &str, to: Option<&str>, output: &Output) -> Result<()> {
+    let list = match route {
+        "tags" => LabelKind::Tags,
+        "albums" => LabelKind::Albums,
+        _ => LabelKind::People,
+    };
+    let listed: BTreeMap<String, Vec<Counted>> = api.get(&format!("/api/v1/{route}")).await?;
+    let names = Vec::from_iter(listed.into_values().flatten().map(|label| label.name));
+    let Some(effect) = effect(list, &names, from, to) else {
+        return Ok(());
+    };
+    print_error(&format!("kinfolio: {}", safe(&effect)));
+    output.confirm("Continue?", false).await
+}
+
+/// What a removal or a merge does. `None` for a plain rename, and for a name that is invalid or not among `names`.
+fn effect(list: LabelKind, names: &[String], from: &str, to: Option<&str>) -> Option<String> {
+    let typed = list.label(from).ok()?;
+    let spellings = names.iter().filter(|name| is_same_name(name, &typed));
+    let from = match Vec::from_iter(spellings)[..] {
+        [only] => only.clone(),
+        _ => typed,
+    };
+    let to = to.map(|to| list.label(to)).transpose().ok()?;
+    let moved = LabelRename { list, from, to };
+    let (affected, others): (Vec<_>, Vec<_>) = names.iter().partition(|name| moved.affects(name));
+    if moved.to.is_none() {
+        let nested = if affected.iter().any(|name| **name != moved.from) {
+            " and the tags in it"
+        } else {
+            ""
+        };
+        let name = &moved.from;
+        return (!affected.is_empty()).then(|| {
+            format!(
+                "this removes the {list} “{name}”{nested} from all photos, which stay in the library"
+            )
+        });
+    }
+    affected.iter().find_map(|name| {
+        let renamed = moved.renamed(name)?;
+        let other = others.iter().find(|other| is_same_name(other, &renamed))?;
+        Some(format!(
+            "the {list} “{other}” exists already, so this merges “{name}” with it"
+        ))
+    })
 }
 
 fn describe_all(labels: &[Counted]) -> String {

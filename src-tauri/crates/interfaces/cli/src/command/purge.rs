@@ -5,12 +5,13 @@ use kinfolio_api_types::State;
 use kinfolio_api_types::change::{EditsDone, PurgeBody};
 use kinfolio_api_types::foreseen::PurgeForeseen;
 use kinfolio_library::catalog::FileHash;
+use kinfolio_library::query::SEARCH_LIMIT_MAX;
 
-use super::chosen::{NameMatch, PhotoSelection, chosen};
-use super::search::with_query;
+use super::chosen::{NameMatch, PhotoSelection, QueryWords, chosen};
+use super::search::{did_you_mean, with_query};
 use crate::api::Api;
 use crate::arguments::query;
-use crate::failure::{Failure, Result};
+use crate::failure::Result;
 use crate::output::{Output, counted, grouped, print_error, safe};
 
 #[derive(Debug, Args)]
@@ -21,7 +22,7 @@ pub(crate) struct PurgeArgs {
     /// Purge this photo even if only its last copy is known to be good; may be repeated
     #[arg(long = "last-copy", value_name = "ID")]
     pub(crate) last_copies: Vec<FileHash>,
-    /// Do not ask for confirmation
+    /// Do not ask for confirmation; a script needs this
     #[arg(long)]
     pub(crate) yes: bool,
 }
@@ -35,48 +36,70 @@ async fn purge(api: &Api, args: &PurgeArgs, output: &Output) -> Result<EditsDone
         PhotoSelection::Photos(ids) => (Some(ids), None),
         PhotoSelection::QueryWords(words) => (None, Some(words)),
     };
-    let body = PurgeBody {
+    let query = words.as_ref().map(|words| words.query.clone());
+    let explained = |failure| with_query(failure, query.as_deref().unwrap_or_default());
+    let mut body = PurgeBody {
         ids,
-        query: words.as_ref().map(|words| words.query.clone()),
+        query: query.clone(),
         except: None,
         group: false,
         last_copies: args.last_copies.clone(),
     };
-    let query = body.query.clone().unwrap_or_default();
-    // Without a terminal, refuse words that look like a file name first. At a terminal, ask after all warnings.
     let asks = output.asks(args.yes);
-    if let Some(words) = words.as_ref().filter(|_| !asks) {
-        words.are_meant(api, output, args.yes).await?;
-    }
-    let doubted = warn(api, &body)
-        .await
-        .map_err(|failure| with_query(failure, &query))?;
-    let asked = match words.filter(|_| asks) {
+    match &words {
+        Some(words) if asks => words.tell(),
         Some(words) => words.are_meant(api, output, args.yes).await?,
-        None => false,
-    };
-    if let Some(photos) = doubted.filter(|_| asks && !asked) {
-        output.agreed(&format!("Purge {photos} now?")).await?;
+        None => {}
     }
-    api.post("/api/v1/purge", &body)
-        .await
-        .map_err(|failure| with_query(failure, &query))
+    let foreseen = api.post("/api/v1/purge/preview", &body).await;
+    let foreseen: PurgeForeseen = foreseen.map_err(explained)?;
+    warn(&foreseen);
+    if args.yes {
+        return api.post("/api/v1/purge", &body).await.map_err(explained);
+    }
+    // The answer is about these photos, and not about one that somebody trashes while the question is open.
+    let mut count = foreseen.photos;
+    let mut near_misses = Vec::new();
+    if let Some(words) = &words {
+        let ids = found(api, words).await?;
+        count = ids.len() as u64;
+        if ids.is_empty() {
+            near_misses = words.page(api, 1, None).await?.did_you_mean;
+        }
+        (body.ids, body.query) = (Some(ids), None);
+    }
+    if count > 0 {
+        let photos = counted(count, "photo", "photos");
+        print_error(&format!(
+            "kinfolio: this deletes {photos} for good, on all devices and in the backup"
+        ));
+        output.confirm("Continue?", args.yes).await?;
+    }
+    Ok(EditsDone {
+        did_you_mean: near_misses,
+        ..api.post("/api/v1/purge", &body).await?
+    })
 }
 
-/// Warns about unreachable devices, which may still restore photos from the trash, and reports the number of photos.
-/// At a terminal, the user decides whether to wait for these devices.
-async fn warn(api: &Api, body: &PurgeBody) -> Result<Option<String>> {
-    let foreseen: Result<_, _> = api.post("/api/v1/purge/preview", body).await;
-    let foreseen: PurgeForeseen = match foreseen {
-        // The running node has an older version, which cannot report this.
-        Err(Failure::Api(problem)) if matches!(problem.status, 404 | 405) => return Ok(None),
-        foreseen => foreseen?,
-    };
-    let named = body.last_copies.iter().map(ToString::to_string);
-    let named: Vec<_> = named.collect();
-    let is_refused = foreseen.last_copies.iter().any(|id| !named.contains(id));
-    if foreseen.photos == 0 || foreseen.away.is_empty() || is_refused {
-        return Ok(None);
+/// The ids of all photos that a query selects.
+async fn found(api: &Api, words: &QueryWords) -> Result<Vec<FileHash>> {
+    let mut ids = Vec::new();
+    let mut cursor: Option<String> = None;
+    loop {
+        let page = words.page(api, SEARCH_LIMIT_MAX, cursor.as_deref()).await?;
+        let photos = page.photos.iter();
+        ids.extend(photos.filter_map(|photo| photo.id.parse::<FileHash>().ok()));
+        cursor = page.next;
+        if cursor.is_none() {
+            return Ok(ids);
+        }
+    }
+}
+
+/// Warns about unreachable devices, which may still restore photos from the trash.
+fn warn(foreseen: &PurgeForeseen) {
+    if foreseen.photos == 0 || foreseen.away.is_empty() {
+        return;
     }
     let names = foreseen.away.iter().map(|one| safe(&one.name));
     let names = names.collect::<Vec<_>>().join(", ");
@@ -85,13 +108,15 @@ async fn warn(api: &Api, body: &PurgeBody) -> Result<Option<String>> {
          it has no copy of are deleted once it has synced.",
         counted(foreseen.away.len() as u64, "device is", "devices are"),
     ));
-    Ok(Some(counted(foreseen.photos, "photo", "photos")))
 }
 
 fn describe(done: &EditsDone) -> String {
     let photos = counted(done.photos, "photo", "photos");
     match (done.photos, done.state) {
-        (0, _) => "No photo matches; nothing was purged.\n".to_owned(),
+        (0, _) => format!(
+            "No photo matches; nothing was purged.\n{}",
+            did_you_mean(&done.did_you_mean)
+        ),
         (_, State::Committed) => format!(
             "{photos} purged in block {}: the originals are deleted from every device as it syncs, and from the \
             household's bucket.\n",

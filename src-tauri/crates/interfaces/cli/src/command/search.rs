@@ -5,8 +5,9 @@ use std::io::{self};
 use clap::Args;
 use kinfolio_api_types::export::ListBody;
 use kinfolio_api_types::ledger::LedgerStatus;
-use kinfolio_api_types::search::SearchResults;
+use kinfolio_api_types::search::{AlternativeBody, SearchResults};
 use kinfolio_environment::stdout;
+use kinfolio_library::query::AS_SHOWN;
 
 use crate::api::{Api, with_parameters};
 use crate::arguments::query;
@@ -39,14 +40,6 @@ pub(crate) async fn run(api: &Api, args: &SearchArgs, output: &Output) -> Result
     let query = args.query.join(" ");
     warn_if_behind(api).await;
     if args.csv {
-        // A list is an export, so it has to ask for what a search finds. An error must point into the query as it was
-        // typed, and a released node does not know all values of `match:`.
-        for matching in ["match:positions", "match:trips", "match:forms"] {
-            match list(api, &format!("{matching} {query}"), args).await {
-                Err(Failure::BadQuery { .. }) => {}
-                listed => return listed,
-            }
-        }
         return list(api, &query, args).await;
     }
     let limit = args.limit.unwrap_or(LIMIT);
@@ -112,7 +105,8 @@ async fn warn_if_behind(api: &Api) {
 /// Prints the results as CSV.
 async fn list(api: &Api, query: &str, args: &SearchArgs) -> Result<()> {
     let body = ListBody {
-        query: Some(query.to_owned()),
+        // A list is an export, which would match exactly.
+        query: Some(format!("{AS_SHOWN}{query}")),
         limit: args.limit.map(u64::from),
         decimal_comma: args.decimal_comma,
         ..ListBody::default()
@@ -185,12 +179,18 @@ fn describe(results: &SearchResults) -> String {
     text
 }
 
-/// What may help to find more. A program that reads the lines of photos must not get it among them.
-fn hints(results: &SearchResults) -> String {
+/// One line for each query that the user may have meant.
+pub(super) fn did_you_mean(others: &[AlternativeBody]) -> String {
     let mut text = String::new();
-    for other in &results.did_you_mean {
+    for other in others {
         push_line!(text, "Did you mean `{}`?", safe(&other.query));
     }
+    text
+}
+
+/// What may help to find more. A program that reads the lines of photos must not get it among them.
+fn hints(results: &SearchResults) -> String {
+    let mut text = did_you_mean(&results.did_you_mean);
     for phrase in results.phrases.iter().filter(|phrase| !phrase.quoted) {
         let words = safe(&phrase.text);
         match &phrase.term {

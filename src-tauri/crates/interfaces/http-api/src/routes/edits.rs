@@ -8,7 +8,7 @@ use kinfolio_api_types::change::{EditsBody, EditsDone, PurgeBody, ShiftBody};
 use kinfolio_api_types::foreseen::PurgeForeseen;
 use kinfolio_api_types::names::{NamesBody, NamesFound};
 use kinfolio_library::catalog::{FileHash, PhotoChange};
-use kinfolio_library::edit::{self, Selection};
+use kinfolio_library::edit::{self, Done, Selection, near_misses};
 use kinfolio_library::{Library, file_names, purge};
 
 use super::sharing::ShareParams;
@@ -30,14 +30,14 @@ pub(crate) async fn apply(
     Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<EditsBody>,
 ) -> Result<Json<EditsDone>, Problem> {
-    let selection = selected(body.ids, body.query, body.except, body.group)?;
+    let selection = selected(body.ids, body.query.clone(), body.except, body.group)?;
     let change = PhotoChange::try_from(body.change)?;
     let done = edit::apply(&library, selection, change, share.or_unsaid()).await?;
     let unchanged =
         done.photos > 0 && kinfolio_library::undo::latest_changed_nothing(library.core()).await?;
     Ok(Json(EditsDone {
         unchanged,
-        ..done.into()
+        ..answer(&library, done, body.query).await?
     }))
 }
 
@@ -57,10 +57,10 @@ pub(crate) async fn shift(
     Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<ShiftBody>,
 ) -> Result<Json<EditsDone>, Problem> {
-    let selection = selected(body.ids, body.query, body.except, body.group)?;
+    let selection = selected(body.ids, body.query.clone(), body.except, body.group)?;
     let ms = i64::from(body.seconds) * 1000;
     let done = kinfolio_library::shift::apply(&library, selection, ms, share.or_unsaid()).await?;
-    Ok(Json(done.into()))
+    Ok(Json(answer(&library, done, body.query).await?))
 }
 
 /// Purges photos
@@ -78,9 +78,9 @@ pub(crate) async fn purge(
     State(library): State<Library>,
     extract::Json(body): extract::Json<PurgeBody>,
 ) -> Result<Json<EditsDone>, Problem> {
-    let selection = selected(body.ids, body.query, body.except, body.group)?;
+    let selection = selected(body.ids, body.query.clone(), body.except, body.group)?;
     let done = purge::purge(&library, selection, body.last_copies).await?;
-    Ok(Json(done.into()))
+    Ok(Json(answer(&library, done, body.query).await?))
 }
 
 /// Previews the effect of a purge
@@ -119,6 +119,22 @@ pub(crate) async fn names(
         file_names::find_by_name(library.searcher(), body.names, body.query.as_deref()).await?;
     let names = bodies(called);
     Ok(Json(NamesFound { names }))
+}
+
+/// The answer to a change. If its query has matched no photo, the answer names the near misses.
+pub(super) async fn answer(
+    library: &Library,
+    done: Done,
+    query: Option<String>,
+) -> Result<EditsDone, Problem> {
+    let did_you_mean = match query.filter(|_| done.photos == 0) {
+        Some(query) => bodies(near_misses::of(library.searcher(), &query).await?),
+        None => Vec::new(),
+    };
+    Ok(EditsDone {
+        did_you_mean,
+        ..done.into()
+    })
 }
 
 /// The photos that a body selects, by ids or by a query. With `group`, all their files.

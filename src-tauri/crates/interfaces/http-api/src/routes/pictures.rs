@@ -14,7 +14,7 @@ use kinfolio_library::{Library, export, pictures};
 use serde::Deserialize;
 
 use super::conditions::not_modified;
-use super::edits::selected;
+use super::edits::{answer, selected};
 use super::photos::{ASK_AGAIN, FOR_GOOD};
 use super::sharing::ShareParams;
 use crate::extract::{self, Query, Segment};
@@ -215,12 +215,10 @@ pub(crate) async fn rotate(
     Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<RotateBody>,
 ) -> Result<Json<EditsDone>, Problem> {
-    let selection = selected(body.ids, body.query, body.except, body.group)?;
-    Ok(Json(
-        pictures::rotate(&library, selection, turns(body.degrees)?, share.or_unsaid())
-            .await?
-            .into(),
-    ))
+    let selection = selected(body.ids, body.query.clone(), body.except, body.group)?;
+    let done =
+        pictures::rotate(&library, selection, turns(body.degrees)?, share.or_unsaid()).await?;
+    Ok(Json(answer(&library, done, body.query).await?))
 }
 
 pub(super) fn jpeg_response(bytes: Bytes, tag: String, caching: &str) -> Response {

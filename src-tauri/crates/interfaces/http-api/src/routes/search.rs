@@ -6,6 +6,7 @@ use kinfolio_api_types::Problem;
 use kinfolio_api_types::bodies;
 use kinfolio_api_types::map::{SuggestParams, Suggestions};
 use kinfolio_api_types::search::{SearchParams, SearchResults, SortBy};
+use kinfolio_library::edit::near_misses;
 use kinfolio_library::query::{self, SEARCH_LIMIT_MAX, Sort, Wanted};
 use kinfolio_library::{Library, suggest};
 use tokio::time::Instant;
@@ -42,7 +43,7 @@ pub(crate) async fn search(
         }),
     };
     let searcher = library.searcher();
-    let found = if params.guesses {
+    let mut found = if params.guesses {
         query::guesses(searcher, wanted.clone()).await?
     } else {
         query::search(searcher, wanted.clone()).await?
@@ -50,6 +51,9 @@ pub(crate) async fn search(
     let mut is_empty = found.total == 0;
     if is_empty && params.guesses {
         is_empty = query::search(searcher, wanted.clone()).await?.total == 0;
+    }
+    if is_empty && !wanted.forms {
+        found.alternatives = near_misses::of(searcher, &wanted.query).await?;
     }
     let without = if is_empty {
         bodies(query::shorter(searcher, &wanted, params.guesses).await?)

@@ -172,8 +172,8 @@ pub(super) fn depends_on_findings(searcher: Option<&Searcher>, album: &Album) ->
 
 /// Returns those of `photos` that a smart album may miss only because their current version is not analysed yet.
 ///
-/// For example, a photo of Anna leaves the album `person:anna` when another program saves its file, and returns when
-/// the new version's faces are analysed. A caption that arrives in between would return with the photo.
+/// For example, a photo of a dog leaves the album `thing:dog` when another program saves its file, and returns when
+/// the new version is analysed. A caption that arrives in between would return with the photo.
 pub(super) fn awaiting_findings(
     searcher: Option<&Searcher>,
     view: &View,

@@ -6,11 +6,13 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use kinfolio_catalog::album::Album;
 use kinfolio_catalog::{LabelCount, LabelKind, View};
-use kinfolio_search::folded;
+use kinfolio_search::name_key;
 
 use crate::Core;
 use crate::error::Result;
 use crate::reading::At;
+
+pub use kinfolio_search::is_same_name;
 
 /// All labels of a list, with their number of photos. Includes labels without photos. With `of_whole_photos`, files
 /// that belong together count as one.
@@ -41,7 +43,7 @@ pub fn shared_albums(view: &View) -> Result<BTreeMap<String, Album>> {
 }
 
 /// Gives labels the spelling that the household already uses, and removes duplicates. For example, `sea` becomes `Sea`
-/// if the household has only `Sea`. A search could not distinguish the two.
+/// if the household has only `Sea`. `Bà` stays, although the household has `Ba`.
 pub fn as_known(view: &View, list: LabelKind, labels: Vec<String>) -> Result<Vec<String>> {
     if labels.is_empty() {
         return Ok(labels);
@@ -52,22 +54,35 @@ pub fn as_known(view: &View, list: LabelKind, labels: Vec<String>) -> Result<Vec
         .map(|existing| existing.name.as_str())
         .collect();
     // Reversed, so that the first of several spellings stays.
-    let by_folded = known
+    let by_key = known
         .iter()
         .rev()
-        .map(|existing| (folded(&existing.name), existing));
-    let by_folded = LazyCell::new(|| by_folded.collect::<HashMap<_, _>>());
+        .map(|existing| (name_key(&existing.name), existing));
+    let by_key = LazyCell::new(|| by_key.collect::<HashMap<_, _>>());
     let as_known = |label: String| {
         if exact.contains(label.as_str()) {
             return label;
         }
-        let alike = by_folded.get(&folded(&label));
+        let alike = by_key.get(&name_key(&label));
         alike.map_or(label, |existing| existing.name.clone())
     };
     let mut labels: Vec<_> = labels.into_iter().map(as_known).collect();
     let mut seen = HashSet::new();
     labels.retain(|label| seen.insert(label.clone()));
     Ok(labels)
+}
+
+/// The labels in every spelling that the household uses. Imports keep the spelling of each file, so a photo can have
+/// `Sea` while another one has `sea`.
+pub fn spellings(view: &View, list: LabelKind, labels: &[String]) -> Result<Vec<String>> {
+    if labels.is_empty() {
+        return Ok(Vec::new());
+    }
+    let keys: HashSet<_> = labels.iter().map(|label| name_key(label)).collect();
+    let known = view.labels(list)?.into_iter().map(|label| label.name);
+    Ok(known
+        .filter(|name| keys.contains(&name_key(name)))
+        .collect())
 }
 
 /// As [`as_known`], for one label.

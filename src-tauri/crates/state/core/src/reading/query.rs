@@ -8,6 +8,9 @@
 //! 3. `interpret_words` finds out which words are people, tags, albums or places of this library.
 //! 4. `resolve` adds the safety of copies and the findings of recognition.
 //! 5. The index runs the query.
+//!
+//! A search guesses what a person means, because the person looks at its results. Every other query matches
+//! [exactly](Query::exactly), unless it begins with [`AS_SHOWN`].
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -29,6 +32,10 @@ pub use kinfolio_search::{
 
 /// Most photos on one page.
 pub const SEARCH_LIMIT_MAX: u32 = 20_000;
+
+/// Begins a query that means the photos which a search for the rest shows. It is not part of the grammar, so the search
+/// of a smart album cannot contain it.
+pub const AS_SHOWN: &str = "match:shown ";
 
 /// What a search needs: the library, and the findings of recognition. Clones share both.
 #[derive(Clone, derive_more::Deref)]
@@ -67,10 +74,23 @@ pub struct Wanted {
     pub sort: Option<Sort>,
     /// Whether files that belong together count as one.
     pub of_whole_photos: bool,
-    /// Whether other forms of words count, unless the query says so itself.
+    /// Whether a person looks at the results, so that typos, parts of names and other forms of words count. Otherwise
+    /// the query means what it means in an edit.
     pub forms: bool,
     /// Whether archived photos are left out, unless the query asks for them.
     pub without_archive: bool,
+}
+
+impl Wanted {
+    /// The same request, with [`AS_SHOWN`] moved from the text into the options.
+    fn without_as_shown(self) -> Self {
+        let (text, is_as_shown) = split_as_shown(&self.query);
+        Self {
+            query: text.to_owned(),
+            forms: self.forms || is_as_shown,
+            ..self
+        }
+    }
 }
 
 /// One page of results.
@@ -101,6 +121,7 @@ pub struct Found {
 /// # Errors
 /// The query is invalid ([`LibraryError::BadQuery`] says where and why), or the index fails.
 pub async fn search(searcher: &Searcher, mut wanted: Wanted) -> Result<Found> {
+    wanted = wanted.without_as_shown();
     wanted.query = spelled_out(searcher, &wanted.query, wanted.forms);
     let query = parse_request(searcher, &wanted).await?;
     let query = resolve(searcher, query, &wanted.query).await?;
@@ -113,6 +134,7 @@ pub async fn search(searcher: &Searcher, mut wanted: Wanted) -> Result<Found> {
 /// # Errors
 /// As [`search`], and there may be no model.
 pub async fn guesses(searcher: &Searcher, mut wanted: Wanted) -> Result<Found> {
+    wanted = wanted.without_as_shown();
     wanted.forms = true;
     wanted.query = spelled_out(searcher, &wanted.query, true);
     let text = &wanted.query;
@@ -136,6 +158,7 @@ pub async fn shorter(
     wanted: &Wanted,
     with_guesses: bool,
 ) -> Result<Vec<(Alternative, u64)>> {
+    let wanted = &wanted.clone().without_as_shown();
     let mut helpful = Vec::new();
     for shorter in parse_request(searcher, wanted)
         .await?
@@ -158,10 +181,17 @@ pub async fn shorter(
     Ok(helpful)
 }
 
+/// The query without [`AS_SHOWN`], and whether it began with that.
+pub(super) fn split_as_shown(text: &str) -> (&str, bool) {
+    let rest = text.strip_prefix(AS_SHOWN);
+    (rest.unwrap_or(text), rest.is_some())
+}
+
 /// Replaces phrases such as "added this week" and the names of phones by the fields that they stand for. That is done
 /// only for a query from the search box.
 fn spelled_out(core: &Core, text: &str, has_forms: bool) -> String {
-    let is_of_box = text.starts_with("match:positions ") || has_forms && !text.contains("match:");
+    let names_matching = text.replace("match:unarchived ", "").contains("match:");
+    let is_of_box = text.contains("match:positions ") || has_forms && !names_matching;
     if !is_of_box {
         return text.to_owned();
     }
@@ -192,7 +222,7 @@ async fn parse_request(searcher: &Searcher, wanted: &Wanted) -> Result<Query> {
     let query = if wanted.forms {
         query.with_forms()
     } else {
-        query
+        query.exactly()
     };
     searcher.projection().wait_for_initial_index().await?;
     interpret_words(searcher, query, &wanted.query, wanted.of_whole_photos).await
@@ -244,6 +274,7 @@ pub fn term(field: &str, value: &str) -> String {
 
 /// Parses a query. Custom fields in it must be defined and have a matching type.
 pub fn parse(core: &Core, text: &str) -> Result<Query> {
+    let (text, _) = split_as_shown(text);
     let now = local_now(core);
     let query = Query::typed(text, now.date()).map_err(LibraryError::BadQuery)?;
     let query = query.at_offset(1_000 * i64::from(now.offset().seconds()));
@@ -398,17 +429,25 @@ async fn resolve(searcher: &Searcher, query: Query, text: &str) -> Result<Query>
     searcher.findings.add_to(query, text).await
 }
 
-/// Takes the text of a query through all steps before the index runs it.
+/// Takes the text of a query through all steps before the index runs it. `read` says how much the query may guess,
+/// unless it begins with [`AS_SHOWN`].
 async fn prepare(
     searcher: &Searcher,
     text: &str,
+    read: fn(Query) -> Query,
     of_whole_photos: bool,
     naming: Naming,
     new_versions: BTreeMap<FileHash, FileHash>,
 ) -> Result<Query> {
-    let text = &spelled_out(searcher, text, false);
-    let mut query =
-        interpret_words(searcher, parse(searcher, text)?, text, of_whole_photos).await?;
+    let (text, is_as_shown) = split_as_shown(text);
+    let text = &spelled_out(searcher, text, is_as_shown);
+    let query = parse(searcher, text)?;
+    let query = if is_as_shown {
+        query.with_forms()
+    } else {
+        read(query)
+    };
+    let mut query = interpret_words(searcher, query, text, of_whole_photos).await?;
     // The former names of places go with the rules of the version that used them.
     if naming != Naming::Current {
         query.allow_all_typos();
@@ -449,7 +488,15 @@ pub(crate) async fn matching(
     let mut queries = Vec::new();
     let mut are_valid = Vec::new();
     for text in texts {
-        let prepared = prepare(searcher, text, true, naming, new_versions.clone()).await;
+        let prepared = prepare(
+            searcher,
+            text,
+            Query::exactly,
+            true,
+            naming,
+            new_versions.clone(),
+        )
+        .await;
         let is_valid = !matches!(prepared, Err(LibraryError::BadQuery(_)));
         are_valid.push(is_valid);
         queries.extend(is_valid.then_some(prepared).transpose()?);
@@ -474,14 +521,30 @@ pub async fn count(searcher: &Searcher, query: &str) -> Result<u64> {
     Ok(search(searcher, wanted).await?.total)
 }
 
-/// All photos that match the query `text`, newest first, based on everything that is shown now. With `of_whole_photos`,
-/// files that belong together count as one.
+/// All photos that match the query `text` exactly, newest first, based on everything that is shown now. With
+/// `of_whole_photos`, files that belong together count as one.
 pub async fn all(searcher: &Searcher, text: &str, of_whole_photos: bool) -> Result<Vec<FileHash>> {
+    all_read(searcher, text, Query::exactly, of_whole_photos).await
+}
+
+/// As [`all`] for whole photos, with those that only resemble the query. These are for people to look at, or to be left
+/// out.
+pub async fn all_similar(searcher: &Searcher, text: &str) -> Result<Vec<FileHash>> {
+    all_read(searcher, text, std::convert::identity, true).await
+}
+
+async fn all_read(
+    searcher: &Searcher,
+    text: &str,
+    read: fn(Query) -> Query,
+    of_whole_photos: bool,
+) -> Result<Vec<FileHash>> {
     // The places in the index decide what a sentence means.
     searcher.projection().wait_until_indexed().await?;
     let query = prepare(
         searcher,
         text,
+        read,
         of_whole_photos,
         Naming::Current,
         BTreeMap::new(),

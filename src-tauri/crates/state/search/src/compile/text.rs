@@ -5,6 +5,7 @@ use tantivy::schema::Field;
 use tantivy::{Score, Term};
 
 use super::{Compiler, token};
+use crate::as_typed::{self, Evidence};
 use crate::filter::Filter;
 use crate::forms::{TYPO_CHARS_MIN, is_typo};
 use crate::known_words::KnownWord;
@@ -40,7 +41,7 @@ impl Compiler<'_> {
         };
         if !self.query.knows_trip_albums()
             || !is_in_trip_name()
-            || self.as_place(&whole_name, false).is_empty()
+            || self.as_place(&whole_name, false, false).is_empty()
         {
             return everywhere;
         }
@@ -60,7 +61,9 @@ impl Compiler<'_> {
     /// The labels among these whose words count.
     fn counting(&self, mut labels: Labels) -> Labels {
         labels.retain(|label| {
-            !self.skips_trip_names || !self.vocabulary.labels.trips().contains(label)
+            let is_skipped =
+                self.skips_trip_names && self.vocabulary.labels.trips().contains(label);
+            !is_skipped && !self.other_people.contains(label)
         });
         labels
     }
@@ -87,7 +90,7 @@ impl Compiler<'_> {
             typos: words.typos && is_unknown,
             ..words.clone()
         };
-        ways.extend(self.as_place(&as_place, is_unknown));
+        ways.extend(self.as_place(&as_place, is_unknown, self.is_exact()));
         if words.typos {
             ways.extend(self.other_forms(&words.tokens.concat(), known));
         }
@@ -114,7 +117,11 @@ impl Compiler<'_> {
     /// The value of `place:`.
     pub(super) fn in_place(&self, words: &Words) -> Filter {
         let named = self.in_text(self.fields.place_words, words, None);
-        unscored(self.as_place(words, true).into_iter().chain(named))
+        unscored(
+            self.as_place(words, true, self.is_exact())
+                .into_iter()
+                .chain(named),
+        )
     }
 
     pub(super) fn unscored_words(&self, field: Field, words: &Words) -> Filter {
@@ -126,6 +133,9 @@ impl Compiler<'_> {
         let Some((last, others)) = words.tokens.split_last() else {
             return Vec::new();
         };
+        if self.is_exact() {
+            return vec![(SCORE_EXACT, self.row_as_typed(field, words))];
+        }
         let mut ways = vec![(SCORE_EXACT, self.row(field, &words.tokens))];
         if words.prefix {
             let before = (!others.is_empty()).then(|| self.row(field, others));
@@ -199,8 +209,8 @@ impl Compiler<'_> {
             .into()
     }
 
-    /// Photos that have an area for each of the words.
-    fn as_place(&self, words: &Words, may_be_beginning: bool) -> Ways {
+    /// Photos that have an area for each of the words. With `is_exact`, the words must spell its whole name.
+    fn as_place(&self, words: &Words, may_be_beginning: bool, is_exact: bool) -> Ways {
         let mut rows = Vec::new();
         for row in &self.query.rows {
             let is_open = row.last().is_some_and(|last| last.is_open);
@@ -224,8 +234,9 @@ impl Compiler<'_> {
                     row,
                     at: first + nth,
                     is_open: words.prefix && nth + 1 == words.tokens.len(),
-                    completes_names: *is_open && self.has_forms(),
+                    completes_names: *is_open && self.has_forms() && !is_exact,
                     typos: words.typos && words.tokens.len() == 1,
+                    may_be_part: !is_exact,
                 };
                 self.vocabulary.places.find(asked, fits);
             }
@@ -262,15 +273,40 @@ impl Compiler<'_> {
 
     /// Consecutive tokens.
     fn row(&self, field: Field, tokens: &[String]) -> Filter {
+        let labels = self.vocabulary.labels.with_row(field, tokens);
+        self.row_in_documents(field, tokens)
+            .or_labelled(self.counting(labels))
+    }
+
+    /// Consecutive whole words, with the accents that were typed.
+    fn row_as_typed(&self, field: Field, words: &Words) -> Filter {
+        // A place has several spellings, and the values of custom fields are compared as a whole.
+        if field == self.fields.place_words || field == self.fields.own {
+            return self.row(field, &words.tokens);
+        }
+        let typed = as_typed::words(&words.typed);
+        let spelled = typed.iter().map(|word| match Evidence::of(field, word) {
+            Evidence::Present(term) => token(self.fields.spelling, &term),
+            Evidence::Absent(term) => Filter::Not(Box::new(token(self.fields.spelling, &term))),
+        });
+        let folded = self.row_in_documents(field, &words.tokens);
+        let terms = &self.vocabulary.labels;
+        let labels = terms.named(terms.with_row(field, &words.tokens), |name| {
+            let name = as_typed::words(name);
+            typed.iter().all(|word| name.contains(word))
+        });
+        Filter::all([folded].into_iter().chain(spelled)).or_labelled(self.counting(labels))
+    }
+
+    fn row_in_documents(&self, field: Field, tokens: &[String]) -> Filter {
         match tokens {
             [] => Filter::NOTHING,
-            [only] => self.any_word(field, [only]),
+            [only] => token(field, only),
             _ => {
                 let terms = tokens
                     .iter()
                     .map(|token| Term::from_field_text(field, token));
                 self.by_tantivy(&PhraseQuery::new(terms.collect()))
-                    .or_labelled(self.counting(self.vocabulary.labels.with_row(field, tokens)))
             }
         }
     }

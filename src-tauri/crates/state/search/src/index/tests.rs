@@ -1,5 +1,6 @@
 //! Tests of searches in small libraries, and of the index after crashes, damage and version changes.
 
+mod exact;
 mod large;
 mod large_changes;
 mod library;

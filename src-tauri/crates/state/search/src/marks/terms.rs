@@ -24,6 +24,8 @@ pub(crate) struct LabelTerms {
     by_field: HashMap<Field, BTreeMap<Box<str>, Labels>>,
     /// The words of each label, as [`rows`] joins them.
     texts: HashMap<u32, String>,
+    /// The name of each label.
+    names: HashMap<u32, String>,
     /// The albums whose names Tidy up has made for trips.
     trips: BTreeSet<u32>,
 }
@@ -56,10 +58,17 @@ impl LabelTerms {
             label,
         );
         self.texts.insert(label, text);
+        self.names.insert(label, name.to_owned());
         if list == LabelKind::Albums && is_name_of_trip(name) {
             self.trips.insert(label);
         }
         described
+    }
+
+    /// Those of `labels` whose names are wanted.
+    pub(crate) fn named(&self, mut labels: Labels, is_wanted: impl Fn(&str) -> bool) -> Labels {
+        labels.retain(|label| is_wanted(&self.names[label]));
+        labels
     }
 
     pub(crate) fn trips(&self) -> &BTreeSet<u32> {
@@ -81,7 +90,7 @@ impl LabelTerms {
     /// The labels in which these words follow each other.
     pub(crate) fn with_row(&self, field: Field, words: &[String]) -> Labels {
         let mut labels = self.with_term(field, words.first().map_or("", String::as_str));
-        labels.retain(|label| rows::has_row(&self.texts[label], words));
+        labels.retain(|label| words.len() == 1 || rows::has_row(&self.texts[label], words));
         labels
     }
 

@@ -10,7 +10,8 @@ use kinfolio_messages::Message;
 
 use super::sentence::{Form, Reader, Term};
 use super::{
-    Meaning, Node, Phrase, QUERY_CHARS_MAX, QUERY_DEPTH_MAX, QUERY_TERMS_MAX, QueryError, Words,
+    Meaning, Node, Phrase, QUERY_CHARS_MAX, QUERY_DEPTH_MAX, QUERY_TERMS_MAX, QueryError,
+    TypedName, Words,
 };
 use super::{Query, messages, phrases, value};
 use crate::fold;
@@ -39,6 +40,7 @@ pub(super) fn parse_with(
         at: 0,
         terms: 0,
         depth: 0,
+        is_excluding: false,
         today,
         reader,
         query: Query {
@@ -92,6 +94,8 @@ struct Parser<'a, 'n> {
     at: usize,
     terms: usize,
     depth: usize,
+    /// Whether the term that is being read follows an odd number of minus signs.
+    is_excluding: bool,
     today: Option<Date>,
     reader: Option<Reader<'n>>,
     /// All that is noted beside the tree.
@@ -196,7 +200,9 @@ impl Parser<'_, '_> {
                     return Err(wrong(start, messages::LONE_MINUS));
                 }
                 let reader = parser.reader.take();
+                parser.is_excluding ^= true;
                 let node = parser.one();
+                parser.is_excluding ^= true;
                 parser.reader = reader;
                 Ok(Node::Not(Box::new(node?)))
             }),
@@ -356,6 +362,7 @@ impl Parser<'_, '_> {
                 let value = self.value(&text)?;
                 self.count(start)?;
                 let node = value::field(start, &text, &value)?;
+                self.note_name(start, Some(&text), &value.text);
                 if matches!(node, Node::Forms(_)) && value.text.eq_ignore_ascii_case("unarchived") {
                     self.query.leaves_out_archive = true;
                 } else if let Node::Forms(matching) = node {
@@ -414,11 +421,23 @@ impl Parser<'_, '_> {
         typos: bool,
     ) -> Result<Node, QueryError> {
         self.count(at)?;
+        self.note_name(at, None, text);
         Ok(in_each_spelling(
             text,
             &words(at, text, prefix, typos)?,
             Node::Words,
         ))
+    }
+
+    /// Notes the term that was just read, unless it leaves photos out.
+    fn note_name(&mut self, start: usize, field: Option<&str>, text: &str) {
+        if !self.is_excluding {
+            self.query.typed_names.push(TypedName {
+                at: start..self.at,
+                field: field.map(str::to_owned),
+                text: text.trim().to_owned(),
+            });
+        }
     }
 
     fn count(&mut self, at: usize) -> Result<(), QueryError> {
@@ -442,6 +461,7 @@ pub(super) fn words(at: usize, text: &str, prefix: bool, typos: bool) -> Result<
     let prefix = prefix && text.ends_with(char::is_alphanumeric);
     Ok(Words {
         tokens,
+        typed: text.trim().to_owned(),
         prefix,
         typos,
     })
@@ -452,7 +472,12 @@ pub(super) fn in_each_spelling(text: &str, words: &Words, node: impl Fn(Words) -
     let spellings = fold::spellings(text).into_iter();
     joined(
         spellings
-            .map(|tokens| node(Words { tokens, ..*words }))
+            .map(|tokens| {
+                node(Words {
+                    tokens,
+                    ..words.clone()
+                })
+            })
             .collect(),
         Node::Or,
     )

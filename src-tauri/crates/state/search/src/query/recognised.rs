@@ -6,6 +6,7 @@ use kinfolio_catalog::FileHash;
 
 use super::parser::{joined, not};
 use super::{Node, Query, TextField, Words};
+use crate::as_typed::is_same_name;
 use crate::fold;
 
 /// A text in the form in which patterns are looked for.
@@ -35,6 +36,8 @@ pub struct Pattern<'a> {
     needle: String,
     /// All plain words of the query.
     context: &'a [String],
+    /// Whether the words leave photos out.
+    is_excluding: bool,
 }
 
 impl<'a> Pattern<'a> {
@@ -54,7 +57,21 @@ impl<'a> Pattern<'a> {
             words,
             needle,
             context,
+            is_excluding: false,
         }
+    }
+
+    fn of_person(words: &'a Words, is_excluding: bool) -> Pattern<'a> {
+        Pattern {
+            is_excluding,
+            ..Pattern::new(words, &[])
+        }
+    }
+
+    /// Whether these words mean the person `name`, who is one of `everybody`.
+    pub fn means_person(&self, name: &str, everybody: &[&str]) -> bool {
+        self.is_in(&Searchable::new(name))
+            && (self.is_excluding || !self.words.is_other_person(name, everybody))
     }
 
     /// Whether a text has these words.
@@ -72,6 +89,17 @@ impl<'a> Pattern<'a> {
                     .iter()
                     .all(|word| own.contains(word) || self.context.contains(word))
         })
+    }
+}
+
+impl Words {
+    /// Whether these words are the name of somebody, and `name` differs from it by accents. So a search for Bà does not
+    /// find Ba, unless nobody is called Bà.
+    pub(crate) fn is_other_person(&self, name: &str, everybody: &[impl AsRef<str>]) -> bool {
+        let is_typed = |name: &str| is_same_name(name, &self.typed);
+        fold::fold(name) == fold::fold(&self.typed)
+            && !is_typed(name)
+            && everybody.iter().any(|one| is_typed(one.as_ref()))
     }
 }
 
@@ -116,7 +144,8 @@ pub enum Recognised {
 type Find<'a, E> = &'a mut dyn FnMut(Asked<'_>) -> Result<Vec<FileHash>, E>;
 
 impl Query {
-    /// Adds the photos that `find` names. Words without quotes also ask for people, things and text.
+    /// Adds the photos that `find` names. Words without quotes also ask for people, things and text, except where
+    /// the query matches [exactly](Query::exactly).
     ///
     /// # Errors
     /// Those of `find`. The query is then unusable.
@@ -140,11 +169,12 @@ impl Query {
                     | Node::Words(Words { typos: true, .. })
             )
         };
-        let described = if root.any(&is_more) || self.understood.descriptions.is_empty() {
-            Vec::new()
-        } else {
-            find(Asked::AboutAll)?
-        };
+        let described =
+            if self.is_exact || root.any(&is_more) || self.understood.descriptions.is_empty() {
+                Vec::new()
+            } else {
+                find(Asked::AboutAll)?
+            };
         let context = context.into_inner();
         let scope = Scope {
             words: &context,
@@ -258,6 +288,7 @@ impl Node {
         let known = &query.known;
         let has_forms = query.has_forms();
         let describes = |node: &Node| node.any(&|node| matches!(node, Node::About(_)));
+        let is_exact = query.is_exact && !is_excluding;
         let adds_forms = has_forms && !is_excluding;
         // Leaving a person out always leaves out their videos.
         let with_videos = has_forms || is_excluding;
@@ -302,23 +333,32 @@ impl Node {
                 },
                 find,
             )?,
+            // A word or a name does not ask for what a model has guessed.
+            Node::Words(_) | Node::Within(TextField::Person, _) if is_exact => {}
             Node::Words(words) if words.typos => {
                 let pattern = Pattern::new(words, context);
                 let mut name = words.clone();
                 name.prefix &= !known.iter().any(|one| words.tokens == [one.word.as_str()]);
-                let mut photos = ask(Asked::Person(&Pattern::new(&name, context), with_videos))?;
+                let mut photos = ask(Asked::Person(
+                    &Pattern::of_person(&name, is_excluding),
+                    with_videos,
+                ))?;
                 photos.extend(ask(Asked::Thing(&pattern, false))?);
                 photos.extend(ask(Asked::Text(&pattern))?);
                 self.or(photos, Node::Photos);
             }
             Node::Within(TextField::Person, words) => {
-                let photos = ask(Asked::Person(&Pattern::new(words, &[]), with_videos))?;
+                let photos = ask(Asked::Person(
+                    &Pattern::of_person(words, is_excluding),
+                    with_videos,
+                ))?;
                 self.or(photos, Node::Photos);
             }
             Node::Thing(words) => {
                 *self = Node::Photos(ask(Asked::Thing(&Pattern::new(words, &[]), adds_forms))?);
             }
             Node::Text(words) => {
+                words.prefix &= !is_exact;
                 *self = Node::Photos(ask(Asked::Text(&Pattern::new(words, &[])))?);
             }
             Node::Like(photo) => *self = Node::Ranked(ask(Asked::Like(*photo))?),

@@ -14,7 +14,8 @@ fn tree(text: &str) -> Option<Node> {
 
 fn words(text: &str) -> Node {
     Node::Words(Words {
-        tokens: text.split(' ').map(str::to_owned).collect(),
+        tokens: crate::fold::tokens(text),
+        typed: text.to_owned(),
         prefix: false,
         typos: true,
     })
@@ -40,9 +41,12 @@ fn quoted(text: &str) -> Node {
     })
 }
 
-fn tag(path: &str) -> Node {
-    let (path, part) = (path.to_owned(), crate::fold::spellings(path));
-    Node::Tag(Label { path, part })
+fn tag(typed: &str) -> Node {
+    Node::Tag(Label {
+        typed: typed.to_owned(),
+        path: crate::fold::path(typed),
+        part: crate::fold::spellings(typed),
+    })
 }
 
 fn iso(numbers: Numbers) -> Node {
@@ -64,7 +68,7 @@ fn words_combine_with_and_not_and_or() {
     check("beach ", words("beach"));
     check(
         "Été IMG_12",
-        Node::And(vec![words("ete"), cut_short("img 12")]),
+        Node::And(vec![words("Été"), cut_short("IMG_12")]),
     );
     check("\"summer of 69\"", quoted("summer of 69"));
     check(
@@ -84,10 +88,10 @@ fn words_combine_with_and_not_and_or() {
     check("--tag:x", not(not(tag("x"))));
     check(
         "or ORANGE and",
-        Node::And(vec![words("or"), words("orange"), cut_short("and")]),
+        Node::And(vec![words("or"), words("ORANGE"), cut_short("and")]),
     );
-    check("semi-final", cut_short("semi final"));
-    check("what?", words("what"));
+    check("semi-final", cut_short("semi-final"));
+    check("what?", words("what?"));
     assert_eq!(tree(""), None);
     assert_eq!(tree(" \t\n"), None);
 }
@@ -95,13 +99,13 @@ fn words_combine_with_and_not_and_or() {
 #[test]
 fn fields_take_values() {
     let check = |text: &str, expect: Node| assert_eq!(tree(text), Some(expect), "{text}");
-    check("tag:Holiday/Grèce", tag("holiday/grece"));
+    check("tag:Holiday/Grèce", tag("Holiday/Grèce"));
     check("TAG:x", tag("x"));
     let path = "a (b) \"c\" \\".to_owned();
-    let part = Vec::new();
+    let (typed, part) = (path.clone(), Vec::new());
     check(
         "tag:\"a (b) \\\"c\\\" \\\\\"",
-        Node::Tag(Label { path, part }),
+        Node::Tag(Label { typed, path, part }),
     );
     check("tag:12:30", tag("12:30"));
     check("-tag:🎂", not(tag("🎂")));
@@ -112,6 +116,7 @@ fn fields_take_values() {
     let camera = |prefix| {
         let words = Words {
             tokens: vec!["d70".to_owned()],
+            typed: "D70".to_owned(),
             prefix,
             typos: false,
         };

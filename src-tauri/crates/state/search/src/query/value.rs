@@ -66,13 +66,13 @@ pub(super) fn field(start: usize, name: &str, value: &Value) -> Result<Node, Que
         "day" => taken::days,
         "taken" => |value: &Value| taken::range(value).map(Node::Taken),
         "added" => |value: &Value| taken::range(value).map(Node::Added),
-        "sender" => |value: &Value| Ok(Node::Sender(fold::fold(value.text.trim()))),
+        "sender" => |value: &Value| Ok(Node::Sender(value.text.trim().to_owned())),
         "near" => near,
         "in" => rectangle,
         "has" => has,
         "is" => is,
         "type" => |value: &Value| Ok(Node::Type(fold::fold(value.text.trim()))),
-        "device" => |value: &Value| Ok(Node::Device(fold::fold(value.text.trim()))),
+        "device" => |value: &Value| Ok(Node::Device(value.text.trim().to_owned())),
         _ => {
             let said = messages::FIELD_UNKNOWN.with("given", shown(name));
             return Err(wrong(start, said.with("fields", FIELDS)));
@@ -85,7 +85,11 @@ pub(super) fn field(start: usize, name: &str, value: &Value) -> Result<Node, Que
 }
 
 fn tag(value: &Value) -> Result<Node, QueryError> {
-    let label = label(value);
+    let parts: Vec<_> = value.text.split('/').map(str::trim).collect();
+    let label = Label {
+        typed: parts.join("/"),
+        ..label(value)
+    };
     if label.path.split('/').any(str::is_empty) {
         return Err(wrong(value.at, messages::TAG_EMPTY_PART));
     }
@@ -98,6 +102,7 @@ fn album(value: &Value) -> Result<Node, QueryError> {
 
 fn label(value: &Value) -> Label {
     Label {
+        typed: value.text.trim().to_owned(),
         path: fold::path(value.text.trim()),
         part: if value.quoted {
             Vec::new()
@@ -138,7 +143,7 @@ fn own(start: usize, name: &str, value: &Value) -> Result<Node, QueryError> {
                 // A number must be complete, because its prefix is a different number.
                 let prefix = !value.quoted && text.ends_with(char::is_alphabetic);
                 let words = words(value.at, text, prefix, false)?;
-                FieldCondition::Words(words, field::number(text))
+                FieldCondition::Words(words, field::number(text), taken::range(value).ok())
             }
         }
     } else {
@@ -154,7 +159,7 @@ fn own(start: usize, name: &str, value: &Value) -> Result<Node, QueryError> {
     };
     let (number, day) = match &holds {
         FieldCondition::Anything => (true, true),
-        FieldCondition::Words(_, number) => (number.is_some(), taken::range(value).is_ok()),
+        FieldCondition::Words(_, number, days) => (number.is_some(), days.is_some()),
         FieldCondition::Between(between) => (between.numbers.is_some(), between.days.is_some()),
     };
     let at = value.at;

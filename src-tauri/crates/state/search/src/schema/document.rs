@@ -11,7 +11,7 @@ use super::{Fields, short_id};
 use crate::query::Flag;
 use crate::rows::rows;
 use crate::words::{self, WordCache, Words};
-use crate::{calendar, cameras, fold, geo, own, place_terms};
+use crate::{as_typed, calendar, cameras, fold, geo, own, place_terms};
 
 /// These bits are flipped in the perceptual hash of a video, so that it looks only like other videos.
 const VIDEO_LIKENESS: u64 = 0x9e37_79b9_7f4a_7c15;
@@ -158,6 +158,11 @@ impl Fields {
                 rows(fold::spellings(value).into_iter().map(named)),
             );
         }
+        self.add_spellings(
+            document,
+            photo,
+            &[&*camera, &metadata.camera_make, &common_name],
+        );
         let values = photo.fields.iter().map(|(_, value)| value);
         let texts = [&photo.name, &photo.caption, &photo.title]
             .into_iter()
@@ -182,6 +187,26 @@ impl Fields {
         }
         if !camera.is_empty() {
             document.add_text(self.camera_name, camera);
+        }
+    }
+
+    fn add_spellings(&self, document: &mut TantivyDocument, photo: &PhotoFile, cameras: &[&str]) {
+        let lens = photo.metadata.lens.as_str();
+        let mut texts: Vec<&str> = vec![&photo.name, &photo.caption, &photo.title, lens];
+        texts.extend(photo.fields.iter().map(|(_, value)| value.as_str()));
+        texts.extend(cameras);
+        texts.extend(photo.typed_place());
+        let folders: Vec<_> = photo.folders().map(String::as_str).collect();
+        for (field, texts) in [
+            (self.text, &texts[..]),
+            (self.camera, cameras),
+            (self.lens, &[lens][..]),
+            (self.folder, &[photo.folder.as_str()][..]),
+            (self.folders, &folders[..]),
+        ] {
+            for term in as_typed::terms(field, texts) {
+                document.add_text(self.spelling, term);
+            }
         }
     }
 }
