@@ -72,9 +72,15 @@ impl Client {
     }
 
     /// The same client, which also sees hidden photos. A released version has no key for them, and needs none.
+    /// In a restored library, it first chooses to go without a password, as a person would have to.
     #[must_use]
     pub fn with_hidden(self) -> Self {
-        let answer = self.send("POST", "/api/v1/hidden/unlock", &serde_json::json!({}));
+        let nothing = serde_json::json!({});
+        let mut answer = self.send("POST", "/api/v1/hidden/unlock", &nothing);
+        if answer.json()["code"] == "locked_after_restore" {
+            let _ = self.send("DELETE", "/api/v1/household/password", &nothing);
+            answer = self.send("POST", "/api/v1/hidden/unlock", &nothing);
+        }
         let hidden_key = answer.json()["key"].as_str().map(str::to_owned);
         Self { hidden_key, ..self }
     }

@@ -1,6 +1,8 @@
 //! Who may use the API: tokens, the password, sessions, TLS and proxies.
 
+mod hidden_lock;
 mod requests;
+mod restored;
 mod routes;
 pub mod tls;
 

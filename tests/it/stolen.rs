@@ -1,6 +1,7 @@
 //! A device in other hands: what ends with it, and that the household keeps its backup.
 
 mod recovery_key;
+mod status;
 mod waiting_removal;
 
 use std::fs;

@@ -1,8 +1,9 @@
 //! A family that shares albums, hides and purges photos, and has a laptop stolen.
 //!
-//! After every step two promises are checked:
+//! After every step these promises are checked:
 //! - A visitor, TV or token never gets a picture, caption, name or position that no person agreed to.
 //! - After a theft is reported, nothing that the stolen device does destroys a photo or gains access.
+//! - After a restore, no link or token works and no hidden photo opens until a person says so.
 //!
 //! The check knows nothing of the gate. It notes what the family was asked and has answered, downloads what each caller
 //! can get, and looks inside the files.
@@ -10,6 +11,7 @@
 mod checks;
 mod outsiders;
 mod people;
+mod restores;
 mod snapshots;
 mod theft;
 
@@ -42,6 +44,8 @@ pub struct SharingFamily {
     others: Option<Others>,
     home: Household,
     backup: PathBuf,
+    /// An older copy of the backup, if the family has put one into a drawer.
+    drawer: Option<PathBuf>,
     pictures: Vec<Picture>,
     links: Vec<Link>,
     /// The cloud for links. The backup is not in it.
@@ -117,6 +121,7 @@ impl Scene for SharingFamily {
             tokens: ["read", "add", "phone"].map(token).into(),
             others: seed.is_multiple_of(2).then(|| Others::join(&home)),
             backup: home.folder("backup"),
+            drawer: None,
             home,
             pictures: Vec::new(),
             links: Vec::new(),
@@ -174,6 +179,8 @@ impl Scene for SharingFamily {
             Deed::Theft => self.report_theft(prng),
             Deed::ThiefWorks => self.let_thief_work(picture, prng),
             Deed::FinishRemoval => self.finish_removal(),
+            Deed::FillDrawer => Some(self.fill_drawer()),
+            Deed::RestoreFromDrawer => Some(self.restore_from_drawer()),
         }
     }
 

@@ -178,7 +178,7 @@ listed! {
 listed! {
     /// What happens to a family that shares albums.
     Deed: Import, Edit, EditAsReleased, Undo, Redo, MergeAlbums, Purge, ImportAgain, ChangeFile, SendCopy, Link, Revoke,
-        AnswerHeld, Restart, Theft, ThiefWorks, FinishRemoval
+        AnswerHeld, Restart, Theft, ThiefWorks, FinishRemoval, FillDrawer, RestoreFromDrawer
 }
 
 /// The seeds from this one on make histories of a family that shares albums.
@@ -190,6 +190,7 @@ pub fn sharing_kinds() -> Vec<(Kind, u64)> {
         Deed::Edit => 12,
         Deed::ChangeFile | Deed::SendCopy | Deed::ThiefWorks => 6,
         Deed::MergeAlbums | Deed::Revoke | Deed::Restart | Deed::FinishRemoval => 1,
+        Deed::FillDrawer | Deed::RestoreFromDrawer => 1,
         _ => 3,
     };
     let weighted = |&deed| (Kind::Sharing(deed), weight(deed));

@@ -123,25 +123,14 @@ impl Backup {
         let reader = Client::new(node.api(), Some(token));
         let secret = json!({ "secret": link });
         let visit = node.stranger().send("POST", "/api/v1/visits", &secret);
-        for id in &self.hidden {
-            let answer = reader.get(&format!("/api/v1/photos/{id}/original"));
-            assert_ne!(answer.status, 200, "{case}: a token gets {id}: {done}");
-            if visit.status == 200 {
-                let link = visit.json()["link"]["id"].as_str().unwrap().to_owned();
-                let cookie = visit.header("set-cookie").split(';').next().unwrap();
-                let path = format!("/api/v1/visits/{link}/photos");
-                let shown = node
-                    .stranger()
-                    .ask("GET", &path, &[("cookie", cookie)], b"");
-                assert!(
-                    !shown.is(200).json().to_string().contains(id),
-                    "{case}: a link shows {id}"
-                );
-            }
-        }
+        let answer = reader.get("/api/v1/search");
+        assert_eq!((answer.status, visit.status), (401, 404), "{case}: {done}");
+        // Without a gap, no hidden photo is shown, and the token and the link only wait for a person.
         if code == 0 {
-            let answer = reader.get("/api/v1/search");
-            assert_eq!((answer.status, visit.status), (200, 200), "{case}");
+            assert_eq!(ids(&node, "is:hidden"), self.hidden, "{case}");
+            let paused = home.json(["resume-access", "--list"])["paused"].to_string();
+            let kinds = ["token", "link"].map(|kind| paused.contains(&format!("{kind:?}")));
+            assert_eq!(kinds, [true; 2], "{case}: {paused}");
         }
     }
 }

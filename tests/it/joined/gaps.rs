@@ -84,7 +84,10 @@ fn after_a_gap_links_and_tokens_are_off_and_known_purges_stay() {
         assert_eq!(search(&token).status, 401);
         new.finds("is:trashed", 0);
         assert_eq!(ledger(&new)["access_paused"], true);
-        assert_eq!(new.json(["resume-access"])["resumed"], true);
+        let paused = new.json(["resume-access", "--list"])["paused"].take();
+        let names = [0, 1, 2].map(|at| paused[at]["name"].clone());
+        assert_eq!(names, ["Frame", "Later", "Lake"]);
+        assert_eq!(new.json(["resume-access"])["working"], paused);
         assert_eq!(search(&token).is(200).json()["total"], 2);
         assert_eq!(search(&later).status, 200);
         assert_eq!(
@@ -102,9 +105,8 @@ fn after_a_gap_links_and_tokens_are_off_and_known_purges_stay() {
         );
     });
 
-    // A person has answered this gap, so the next restore does not ask again.
+    // A person has answered this gap, so the next restore does not report it again.
     let newer = backup.restore("Newer");
-    assert_eq!(ledger(&newer)["access_paused"], false);
     newer.finds("", 4);
 }
 

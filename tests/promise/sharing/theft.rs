@@ -5,11 +5,12 @@
 
 use harness::house;
 use harness::http::Client;
-use harness::library::{Household, Node, ran};
+use harness::library::{Household, Node};
 use harness::prng::Prng;
 use serde_json::json;
 
 use super::checks::Visitor;
+use super::restores::restore;
 use super::{SharingFamily, Visibility, add_link, add_token, wait};
 use crate::folders::one_of;
 
@@ -135,6 +136,12 @@ impl SharingFamily {
             return;
         };
         for node in [self.node()].into_iter().chain(&others.nas_node) {
+            // No history replaces the recovery key.
+            let status = node.client().get("/api/v1/ledger").json();
+            assert!(
+                status["summary"]["tone"] != "good",
+                "the status is green, although the thief has the recovery key"
+            );
             for token in &others.tokens {
                 let status = Client::new(node.api(), Some(token))
                     .get("/api/v1/search")
@@ -161,16 +168,13 @@ impl SharingFamily {
         wait();
         let key = self.home.recovery_key();
         (self.node, others.nas_node) = (None, None);
-        let new = Household::nowhere();
-        let restored = ran(new.command(["restore", "--key"]).arg(key).arg(&self.backup));
-        assert!(
-            matches!(restored.code, Some(0 | 3)),
-            "the backup gives nothing back: {restored:?}"
-        );
+        let new = restore(&self.backup, &key, &[]);
         self.node = Some(new.serve());
         // The backup is in the folder of the old PC, which therefore has to stay.
         others.nas = std::mem::replace(&mut self.home, new);
         wait();
+        self.check_closed(&self.home, self.node());
+        self.home.json(["resume-access"]);
         self.renew_tokens();
         self.use_cloud();
         wait();

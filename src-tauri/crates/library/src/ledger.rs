@@ -43,8 +43,10 @@ pub struct Status {
     pub restored: bool,
     /// Whether it was restored only to look at the backup.
     pub is_read_only: bool,
-    /// Whether a restore has switched links and tokens off, because the backup had a gap.
+    /// Whether a restore has switched links and tokens off, and nobody has resumed them.
     pub is_access_paused: bool,
+    /// What a stolen device can still use.
+    pub theft: Option<household::theft::Unfinished>,
     /// The small files that were lost or damaged not long ago.
     pub lost_files: Vec<LostFile>,
     /// Number of photos, including the trash.
@@ -143,7 +145,8 @@ pub async fn status(library: &Library) -> Result<Status> {
         devices: household::devices(library)?,
         restored: library.core().node().is_restored(),
         is_read_only: kinfolio_backup::restore::is_read_only(library.backup()),
-        is_access_paused: kinfolio_backup::restore::is_access_paused(library.backup()),
+        is_access_paused: kinfolio_backup::restore::is_access_paused(library.backup())?,
+        theft: household::theft::status(library)?,
         lost_files: lost_files(library).await?,
         deleted_files: deleted_files(library).await?,
         damage: crate::damage::reports(library),

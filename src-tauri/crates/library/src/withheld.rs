@@ -40,6 +40,8 @@ pub fn is_withheld(view: &View, payload: &Payload, is_admin: bool) -> Result<boo
         Ok(LibraryEdit::Held(_)) => !is_admin || view.withholds_any()?,
         // Its steps tell which photo of a link was hidden.
         Ok(LibraryEdit::CloudLink(..)) => !is_admin || view.withholds_any()?,
+        // They have the hashes of tokens and links.
+        Ok(LibraryEdit::AccessPaused(_) | LibraryEdit::AccessResumed(_)) => !is_admin,
         Ok(_) => false,
         Err(_) => !is_admin,
     };

@@ -19,6 +19,12 @@ pub enum AccessError {
         /// The token's name.
         name: String,
     },
+    /// The token came back with a restore, and nobody has resumed it.
+    #[error(
+        "this token waits, because the library was restored from a backup: turn it on again under Household in the \
+        app, or with `kinfolio resume-access`"
+    )]
+    Paused,
     /// The password is wrong, or the household has none.
     #[error(
         "this is not the household's password: try again, or set one with `kinfolio password set`"
@@ -52,6 +58,9 @@ pub enum AccessError {
     /// The password is too short or too long.
     #[error("a password needs {CHARS_MIN} to {CHARS_MAX} characters: choose another one")]
     BadPassword,
+    /// A stolen device has the hash of this password.
+    #[error("a stolen device may give this password away: choose another one")]
+    StolenPassword,
     /// The library failed.
     #[error(transparent)]
     Library(#[from] LibraryError),
@@ -64,6 +73,7 @@ impl AccessError {
         Some(match self {
             Self::WrongToken
             | Self::Expired { .. }
+            | Self::Paused
             | Self::WrongPassword
             | Self::WrongCode
             | Self::SignedOut => return None,
@@ -71,6 +81,7 @@ impl AccessError {
             Self::NameTaken { .. } => Code::Conflict("token_name_taken"),
             Self::TokenUnknown { .. } => Code::NotFound("token_unknown"),
             Self::BadPassword => Code::BadInput("bad_password"),
+            Self::StolenPassword => Code::BadInput("stolen_password"),
             Self::Library(error) => error.code(),
         })
     }

@@ -6,6 +6,7 @@
 use argon2::password_hash::{PasswordHash, SaltString};
 use argon2::{Argon2, PasswordHasher, PasswordVerifier};
 use kinfolio_core::error::Result;
+use kinfolio_core::household::standing;
 use kinfolio_environment::PerProcess;
 use kinfolio_environment::random;
 use tokio::sync::Semaphore;
@@ -18,21 +19,58 @@ use crate::{Access, Credential, Grant, Scope, secrets};
 /// could exhaust the memory.
 static HASHING: PerProcess<Semaphore> = PerProcess::new(|| Semaphore::new(1));
 
+/// The names of the secrets with the hashes of passwords that a stolen device knows begin with this.
+const STOLEN: &str = "stolen-password/";
+
 /// A number that changes whenever the password does, or `None` if the household has no password. A session contains
 /// this number, and so ends with the password.
 pub fn version(access: &Access) -> Option<i64> {
     secrets::get(access, secrets::PASSWORD).map(|secret| secret.written_ms)
 }
 
+/// Whether a restore has brought back hidden photos, and nobody has set or removed the password since.
+///
+/// No backup holds the password, so a restored library cannot know whether there was one. If it assumed that there was
+/// none, a child at the new PC could open the photos that the password had protected.
+/// # Errors
+/// The catalogue cannot be read.
+pub fn is_undecided(access: &Access) -> Result<bool> {
+    Ok(!secrets::was_ever_written(access, secrets::PASSWORD)
+        && access.projection().view().paused_access()?.locks_hidden)
+}
+
+/// Whether a stolen device may know the current password. Until that device is removed, it can fetch a new one too.
+/// # Errors
+/// The reports of thefts cannot be read.
+pub fn is_stolen(access: &Access) -> Result<bool> {
+    let Some(written_ms) = version(access) else {
+        return Ok(false);
+    };
+    Ok(secrets::is_before_theft(access, written_ms) || standing::stolen_member(access)?.is_some())
+}
+
 /// Sets the password, or removes it with `None`. Browsers that signed in with the earlier password are signed out.
 /// # Errors
-/// The password is too short or too long, or cannot be stored.
+/// The password is too short or too long, a stolen device may know it, or it cannot be stored.
 pub async fn set(access: &Access, password: Option<&str>) -> Result<(), AccessError> {
-    let hash = match password {
-        None => None,
-        Some(password) => Some(hashed(access, password).await?),
+    // The stolen hash is kept. Otherwise removing the password and setting it again would count as replacing it.
+    if let Some(current) = secrets::get(access, secrets::PASSWORD)
+        && !secrets::is_password_unknown(access)
+        && is_stolen(access)?
+    {
+        let name = format!("{STOLEN}{}", current.written_ms);
+        secrets::set(access, &name, Some(current.value)).await?;
+    }
+    let Some(password) = password else {
+        return Ok(secrets::set(access, secrets::PASSWORD, None).await?);
     };
-    Ok(secrets::set(access, secrets::PASSWORD, hash).await?)
+    for stolen in secrets::all(access, STOLEN).into_values() {
+        if is_right(access, stolen.value, password).await? {
+            return Err(AccessError::StolenPassword);
+        }
+    }
+    let hash = hashed(access, password).await?;
+    Ok(secrets::set(access, secrets::PASSWORD, Some(hash)).await?)
 }
 
 /// Checks `given` against the household's password, and returns what that allows.

@@ -170,6 +170,11 @@ pub fn get(access: &Access, name: &str) -> Option<Secret> {
     value.map(|value| Secret { value, written_ms })
 }
 
+/// Whether this device knows of a secret with this name, even if that was removed.
+pub(crate) fn was_ever_written(access: &Access, name: &str) -> bool {
+    access.secrets.entries.lock().contains_key(name)
+}
+
 /// The secrets whose names begin with `prefix`, by the rest of their names.
 pub fn all(access: &Access, prefix: &str) -> BTreeMap<String, Secret> {
     let entries = access.secrets.entries.lock();

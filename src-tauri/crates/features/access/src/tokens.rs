@@ -74,8 +74,8 @@ fn all(access: &Access) -> Result<Arc<Tokens>> {
     }
 }
 
-/// The scope of the token with this hash, unless it is unknown, revoked or expired. Also records that the token was
-/// used.
+/// The scope of the token with this hash, unless it is unknown, revoked, expired or paused. Also records that the token
+/// was used.
 pub(crate) fn scope(access: &Access, hash: &TokenHash) -> Result<Scope, AccessError> {
     let tokens = all(access)?;
     let now = now_ms();
@@ -86,6 +86,10 @@ pub(crate) fn scope(access: &Access, hash: &TokenHash) -> Result<Scope, AccessEr
     if token.expires_ms.is_some_and(|expires| expires <= now) {
         let name = token.name.clone();
         return Err(AccessError::Expired { name });
+    }
+    let paused = access.projection().view().paused_access();
+    if paused.map_err(LibraryError::from)?.hashes.contains(hash) {
+        return Err(AccessError::Paused);
     }
     let mut record = access.state.record.content();
     let used = record.used_ms.entry(hex::encode(hash)).or_default();

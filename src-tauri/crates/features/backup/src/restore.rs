@@ -5,11 +5,13 @@
 //! - `catalog` builds the catalogue at the same time, from a checkpoint if there is one.
 //! - `salvage` adds everything else: pending edits, other branches, and the blocks after a *gap*, which is a part of
 //!   the ledger that is missing or damaged in the backup.
+//! - `access` pauses the links and tokens that have come back, and locks the hidden photos.
 //!
 //! The folder becomes a library only at the very end, so an interrupted restore can simply be repeated. The originals
 //! are downloaded after the library is opened, as on every device that lacks some, and those that somebody opens come
 //! first. The backup from which the library was restored is one of their sources (`origin.rs`).
 
+mod access;
 mod backup_choice;
 mod catalog;
 mod continuation;
@@ -46,8 +48,8 @@ pub(crate) use backup_choice::RecordingBackupChoice;
 
 pub(crate) use gap::RepeatingPurges;
 
+pub use access::{Paused, PausedKind, Resumed, is_access_paused, paused_access, resume_access};
 pub use continuation::ContinuationCheck;
-pub use gap::{is_access_paused, resume_access};
 pub use kinfolio_core::services::RestoreMode;
 
 /// What no backup holds, so that people have to set it up again after a restore.

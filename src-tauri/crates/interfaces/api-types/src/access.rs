@@ -132,9 +132,20 @@ pub struct NewToken {
     pub name: String,
     /// What it allows.
     pub scope: ScopeBody,
-    /// How long it works, such as `90d` or `12h`. Without this, it never expires.
-    #[serde(default)]
+    /// How long it works, such as `90d` or `12h`. The default is `90d`. With null, it never expires.
+    #[serde(default = "default_lifetime")]
     pub expires: Option<String>,
+}
+
+/// How long a token works unless its creator says otherwise. A token in a forgotten script should not work for ever.
+pub const TOKEN_LIFETIME: &str = "90d";
+
+#[expect(
+    clippy::unnecessary_wraps,
+    reason = "serde needs the type of the field"
+)]
+fn default_lifetime() -> Option<String> {
+    Some(TOKEN_LIFETIME.to_owned())
 }
 
 /// A new token.

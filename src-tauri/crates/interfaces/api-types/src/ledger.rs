@@ -45,10 +45,14 @@ pub struct LedgerStatus {
     /// Whether this device was restored with `--read-only`. It then never writes to the backup, and refuses changes.
     #[serde(default)]
     pub read_only: bool,
-    /// Whether a restore has switched links and tokens off, because the backup had a gap.
+    /// Whether a restore has switched links and tokens off. `GET /api/v1/backup/paused-access` lists them, and
     /// `POST /api/v1/backup/resume-access` switches them on again.
     #[serde(default)]
     pub access_paused: bool,
+    /// What a stolen device can still use. Absent if there was no theft, or the key and the password are replaced.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub theft: Option<super::theft::UnfinishedTheft>,
     /// Files of this device that were lost or damaged not long ago, the most urgent first. Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lost_files: Vec<LostFileBody>,
@@ -345,6 +349,7 @@ impl LedgerStatus {
             restored: status.restored,
             read_only: status.is_read_only,
             access_paused: status.is_access_paused,
+            theft: status.theft.clone().map(Into::into),
             lost_files: status.lost_files.iter().map(Into::into).collect(),
             photos: status.photos,
             coming: status.coming,

@@ -51,6 +51,7 @@ pub mod links;
 pub mod map;
 pub mod names;
 pub mod offline;
+pub mod paused_access;
 pub mod phones;
 pub mod photo;
 pub mod places;

@@ -1,4 +1,4 @@
-//! Testing the backup, and what follows a restore from one with a gap.
+//! Testing the backup.
 
 use kinfolio_library::backup::rehearsal::Rehearsed;
 use serde::{Deserialize, Serialize};
@@ -29,12 +29,4 @@ impl From<Rehearsed> for RehearsalBody {
             waiting_originals: rehearsed.waiting_originals,
         }
     }
-}
-
-/// Whether links and tokens were switched on again.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
-pub struct AccessResumed {
-    /// `false` if no restore had switched any off.
-    pub resumed: bool,
 }

@@ -1,7 +1,7 @@
 //! Removed and stolen devices.
 
 use kinfolio_library::household::removal::Revoked;
-use kinfolio_library::household::theft::Steps;
+use kinfolio_library::household::theft::{Steps, Unfinished};
 use serde::{Deserialize, Serialize};
 
 use super::State;
@@ -64,6 +64,28 @@ pub struct TheftSteps {
     #[serde(default)]
     #[cfg_attr(feature = "openapi", schema(required))]
     pub former: Vec<FormerDevice>,
+}
+
+/// What a stolen device can still use.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct UnfinishedTheft {
+    /// The stolen device's name, while its removal waits. Null afterwards.
+    pub removing: Option<String>,
+    /// Whether the recovery key has to be replaced.
+    pub needs_key: bool,
+    /// Whether the password has to be replaced.
+    pub needs_password: bool,
+}
+
+impl From<Unfinished> for UnfinishedTheft {
+    fn from(theft: Unfinished) -> Self {
+        Self {
+            removing: theft.removing,
+            needs_key: theft.needs_key,
+            needs_password: theft.needs_password,
+        }
+    }
 }
 
 /// A device that was removed.

@@ -32,6 +32,7 @@ pub(crate) mod recognition;
 pub(crate) mod recovery_key;
 pub(crate) mod reindex;
 pub(crate) mod restore;
+pub(crate) mod resume_access;
 pub(crate) mod sample;
 pub(crate) mod search;
 pub(crate) mod serve;
@@ -73,8 +74,8 @@ pub(crate) enum Command {
     RecoveryKey(recovery_key::RecoveryKeyArgs),
     /// Restore everything in the household's bucket to this empty folder, as a new device
     Restore(restore::RestoreArgs),
-    /// Switch links and tokens on again after a restore from a backup with a gap
-    ResumeAccess,
+    /// Switch links, tokens and phones on again after a restore
+    ResumeAccess(resume_access::ResumeAccessArgs),
     /// List the household's devices, or remove one
     Devices(devices::DevicesArgs),
     /// Show, pause or limit the copying of photos to and from this device
@@ -89,7 +90,7 @@ pub(crate) enum Command {
     /// Show a QR code that signs in one browser; needs a running node
     SignInCode(access::SignInCodeArgs),
     /// Sign out all browsers that use this device
-    SignOut,
+    SignOut(access::SignOutArgs),
     /// List the addresses that are called when photos change, or add or remove one
     Webhooks(webhooks::WebhooksArgs),
     /// Import files and folders, recursively
@@ -185,14 +186,14 @@ pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode> {
         Command::Join(args) => join::run(&root()?, &args, output).await,
         Command::RecoveryKey(args) => recovery_key::run(&root()?, &args, output).await,
         Command::Restore(args) => restore::run(&root()?, &args, output).await,
-        Command::ResumeAccess => with_api!(restore::resume_access, output),
+        Command::ResumeAccess(args) => with_api!(resume_access::run, &args, output),
         Command::Devices(args) => devices::run(&root()?, &args, output).await,
         Command::Household(args) => with_api!(household::run, &root()?, &args, output),
         Command::Transfers(args) => with_api!(transfers::run, &args, output),
         Command::Tokens(args) => with_api!(tokens::run, &args, output),
         Command::Password(command) => access::password(&root()?, &command, output).await,
         Command::SignInCode(args) => with_api!(access::sign_in_code, &args, output),
-        Command::SignOut => with_api!(access::sign_out, output),
+        Command::SignOut(args) => with_api!(access::sign_out, &args, output),
         Command::Webhooks(args) => with_api!(webhooks::run, &args, output),
         Command::Import(args) => import::run(&root()?, &args, output).await,
         Command::Check(args) => check::run(&root()?, &args, output).await,

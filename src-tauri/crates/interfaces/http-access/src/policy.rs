@@ -8,12 +8,13 @@ use crate::Caller;
 const PREFIX: &str = "/api/v1/";
 
 /// Routes that only an admin may even read, by their beginning.
-const ADMIN_ONLY: [&str; 14] = [
+const ADMIN_ONLY: [&str; 15] = [
     "damaged-files",
     "household/theft",
     "checks",
     "backup/disks",
     "backup/folder",
+    "backup/paused-access",
     "phones",
     "in-place",
     "watched",

@@ -13,9 +13,9 @@
 // - The counts of an undo include hidden photos. So do the numbers of originals and of safe photos, because they must
 //   cover everything.
 // - The event stream sends `ids: null` when a photo is hidden.
-// - Sending the file of a hidden photo again is answered as a duplicate. If the caller would need the password for a
-//   key, that changes nothing, also in a ZIP file, and the answer never says that the photo is in the trash.
-// - With a password, a change of hidden photos cannot be undone. Otherwise Ctrl+Z would show them again.
+// - Sending the file of a hidden photo again is answered as a duplicate. Unless the caller's lock is open, that
+//   changes nothing, also in a ZIP file, and the answer never says that the photo is in the trash.
+// - Unless the lock is open, a change of hidden photos cannot be undone. Otherwise Ctrl+Z would show them again.
 //
 // A key is checked when a request begins, so a download goes on after the page has locked.
 
@@ -28,8 +28,8 @@ use axum::response::Response;
 use kinfolio_api_types::Problem;
 use kinfolio_environment::Deadline;
 use kinfolio_http_access::Caller;
-use kinfolio_library::Library;
 use kinfolio_library::access::{Grant, Scope, password};
+use kinfolio_library::{Library, LibraryError};
 use parking_lot::Mutex;
 use sha2::{Digest, Sha256};
 
@@ -104,17 +104,44 @@ impl Keys {
     }
 }
 
-/// Whether a caller gets a key, with the household's password if it has one.
-pub(crate) fn may_unlock(caller: &Caller) -> bool {
-    caller
-        .grant()
-        .is_some_and(|grant| grant.scope.allows(Scope::Edit))
-        && !caller.is_phone()
+/// What stands between a caller and a key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Lock {
+    /// Nothing: the household has no password, and the caller is the PC itself or an admin.
+    Open,
+    /// The household's password.
+    Password,
+    /// The caller is a phone, or may not edit. It never gets a key.
+    Phone,
+    /// The household has no password. A scope below `admin` is not enough then, or a child's tablet would need nothing
+    /// but its token.
+    NotAdmin,
+    /// The library was restored, and nobody has set or removed the password since.
+    Restored,
+}
+
+impl Lock {
+    pub(crate) fn of(library: &Library, caller: &Caller) -> Result<Self, LibraryError> {
+        let may_edit = caller
+            .grant()
+            .is_some_and(|grant| grant.scope.allows(Scope::Edit));
+        Ok(if !may_edit || caller.is_phone() {
+            Self::Phone
+        } else if password::version(library.access()).is_some() {
+            Self::Password
+        } else if !caller.is_admin() {
+            Self::NotAdmin
+        } else if password::is_undecided(library.access())? {
+            Self::Restored
+        } else {
+            Self::Open
+        })
+    }
 }
 
 /// The library with hidden photos, if the caller could get a key without a password.
 pub(crate) fn unless_locked(library: Library, caller: &Caller) -> Library {
-    if may_unlock(caller) && password::version(library.access()).is_none() {
+    if matches!(Lock::of(&library, caller), Ok(Lock::Open)) {
         library.with_hidden()
     } else {
         library

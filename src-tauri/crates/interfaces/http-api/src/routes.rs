@@ -29,6 +29,7 @@ mod ledger;
 mod links;
 mod map;
 mod offline;
+mod paused_access;
 mod phones;
 mod photos;
 mod pictures;
@@ -292,7 +293,8 @@ api! {
         POST "/api/v1/backup/prepare" => backup::prepare_backup,
 
         POST "/api/v1/backup/rehearsal" => rehearsal::rehearse_restore,
-        POST "/api/v1/backup/resume-access" => rehearsal::resume_access,
+        GET "/api/v1/backup/paused-access" => paused_access::paused_access,
+        POST "/api/v1/backup/resume-access" => paused_access::resume_access,
 
         GET "/api/v1/household/recovery-key" => recovery::show,
         POST "/api/v1/household/recovery-key/file" => recovery::save,

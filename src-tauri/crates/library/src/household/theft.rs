@@ -54,6 +54,17 @@ pub struct Steps {
     pub former: Vec<(DeviceId, String)>,
 }
 
+/// What a stolen device can still use. The status shows this to everybody, so it has no secret.
+#[derive(Clone, Debug)]
+pub struct Unfinished {
+    /// The stolen device's name, while its removal waits. The key can be replaced only after that.
+    pub removing: Option<String>,
+    /// See [`Steps::needs_key`].
+    pub needs_key: bool,
+    /// See [`Steps::needs_password`].
+    pub needs_password: bool,
+}
+
 /// Why a step after a theft is refused.
 #[derive(Debug, thiserror::Error)]
 pub enum TheftError {
@@ -83,6 +94,9 @@ pub enum TheftError {
     /// The list of steps cannot be closed.
     #[error("the stolen device still has the recovery key: replace it first")]
     KeyNotReplaced,
+    /// The same, because of the password.
+    #[error("the stolen device may still give the password away: set a new one first")]
+    PasswordNotReplaced,
 }
 
 impl FeatureError for TheftError {
@@ -94,6 +108,7 @@ impl FeatureError for TheftError {
             Self::OtherKey => Code::Conflict("other_next_key"),
             Self::KeyTooLong => Code::Conflict("key_too_long"),
             Self::KeyNotReplaced => Code::Conflict("key_not_replaced"),
+            Self::PasswordNotReplaced => Code::Conflict("password_not_replaced"),
         }
     }
 }
@@ -156,6 +171,7 @@ pub fn steps(library: &Library) -> Result<Steps> {
         needs_key: library.core().belongs()
             && library.core().node().has_unrecorded_key()
             && library.core().node().member_without_key().is_none(),
+        needs_password: password::is_stolen(access)?,
         outdated: outdated.map(|one| one.name).collect(),
         ..Steps::default()
     };
@@ -173,8 +189,6 @@ pub fn steps(library: &Library) -> Result<Steps> {
             .filter(|(_, one)| one.height <= theft.height);
         steps.webhooks = renewed.map(|(name, one)| (name, one.secret())).collect();
         steps.needs_key |= theft.key == key.to_bytes();
-        steps.needs_password = password::version(access)
-            .is_some_and(|written| secrets::is_before_theft(access, written));
         (steps.id, steps.device, steps.revoked) =
             (Some(theft.id), Some(theft.device), theft.revoked);
     } else {
@@ -194,13 +208,34 @@ pub fn steps(library: &Library) -> Result<Steps> {
     Ok(steps)
 }
 
+/// What a stolen device can still use. `None` if there was no theft, or the key and the password are replaced.
+///
+/// # Errors
+/// The library cannot be read.
+pub fn status(library: &Library) -> Result<Option<Unfinished>> {
+    let steps = steps(library)?;
+    // Only the device on which the theft was reported has the removal among its steps. The others have the report.
+    let removing = steps.device.filter(|_| steps.is_removing);
+    let removing = removing.or(standing::stolen_member(library.core())?);
+    let needs_key = steps.needs_key || removing.is_some();
+    Ok((needs_key || steps.needs_password).then_some(Unfinished {
+        removing,
+        needs_key,
+        needs_password: steps.needs_password,
+    }))
+}
+
 /// Closes the list of steps on all devices.
 ///
 /// # Errors
-/// The recovery key is not replaced yet.
+/// The recovery key or the password is not replaced yet.
 pub async fn close(library: &Library) -> Result<()> {
-    if steps(library)?.needs_key {
+    let steps = steps(library)?;
+    if steps.needs_key {
         return Err(TheftError::KeyNotReplaced.into());
+    }
+    if steps.needs_password {
+        return Err(TheftError::PasswordNotReplaced.into());
     }
     secrets::remove_all(library.access(), SECRET).await
 }

@@ -44,9 +44,11 @@ pub struct Visit {
 impl Visit {
     fn of(library: &Library, secret: &str) -> Result<Self, LinkError> {
         let hash = hash(secret);
+        let paused = library.core().projection().view().paused_access();
+        let is_paused = paused.map_err(LibraryError::from)?.hashes.contains(&hash);
         let listed = list(library)?
             .into_iter()
-            .find(|listed| listed.hash == hash)
+            .find(|listed| listed.hash == hash && !is_paused)
             .ok_or(LinkError::Unknown)?;
         if listed.is_expired() {
             Err(LinkError::Expired)

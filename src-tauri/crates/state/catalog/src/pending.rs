@@ -119,6 +119,8 @@ pub(super) fn reach(edit: &LibraryEdit) -> Option<&[FileHash]> {
         | LibraryEdit::Held(_)
         | LibraryEdit::Reported(_)
         | LibraryEdit::CloudLink(..)
+        | LibraryEdit::AccessPaused(_)
+        | LibraryEdit::AccessResumed(_)
         | LibraryEdit::Uploads(_) => Some(&[]),
         _ => None,
     }

@@ -30,6 +30,9 @@ impl Rights {
             (rights, edit @ LibraryEdit::Purged { .. }) => {
                 (rights != Self::Adopted).then_some(edit)
             }
+            (rights, edit @ LibraryEdit::AccessResumed(_)) => {
+                (rights == Self::Remainder).then_some(edit)
+            }
             (rights, edit) => (rights != Self::Remainder).then_some(edit),
         }
     }

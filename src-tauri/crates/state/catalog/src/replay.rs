@@ -238,6 +238,8 @@ impl<'t> Replay<'t> {
             LibraryEdit::Reported(report) => self
                 .state
                 .put_report(place.author.stamp.edit().device, report),
+            LibraryEdit::AccessPaused(more) => self.state.change_paused(|all| all.pause(more)),
+            LibraryEdit::AccessResumed(some) => self.state.change_paused(|all| all.resume(&some)),
             LibraryEdit::CloudLink(id, step) => {
                 let device = place.author.stamp.edit().device;
                 self.state.put_cloud_link(device, id, step)

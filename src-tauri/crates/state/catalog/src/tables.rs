@@ -77,7 +77,8 @@ pub(super) const LOSSES: TableDefinition<(Id, &str), u64> = table!("losses");
 /// [`kinfolio_edits::level::Levels`]; [`WRITERS_KEY`] → the last writer of each setting; [`ALBUMS_KEY`] →
 /// [`kinfolio_edits::album::AlbumLog`]; [`FOLDERS_KEY`] → the [`crate::BackupFolder`] of each device;
 /// [`IN_PLACE_KEY`] → [`crate::FolderLog`]; [`STANDINGS_KEY`] → [`crate::Standings`]; [`CLOUD_LINKS_KEY`] →
-/// [`kinfolio_edits::cloud_link::CloudLinks`]; and a row for each held change.
+/// [`kinfolio_edits::cloud_link::CloudLinks`]; [`PAUSED_ACCESS_KEY`] → [`crate::PausedAccess`]; and a row
+/// for each held change.
 pub(super) const SETTINGS: TableDefinition<&str, &[u8]> = table!("settings");
 /// The members of the household.
 pub(super) const MEMBERS: TableDefinition<Device, ()> = table!("members");
@@ -124,6 +125,7 @@ pub(super) const FOLDERS_KEY: &str = "backup folders";
 pub(super) const IN_PLACE_KEY: &str = "folders in place";
 pub(super) const STANDINGS_KEY: &str = "standings";
 pub(super) const CLOUD_LINKS_KEY: &str = "cloud links";
+pub(super) const PAUSED_ACCESS_KEY: &str = "paused access";
 pub(super) const WRITERS_KEY: &str = "writers";
 /// The [`kinfolio_edits::own_place::PlaceLog`], and the places that it results in.
 pub(super) const PLACE_LOG_KEY: &str = "place log";

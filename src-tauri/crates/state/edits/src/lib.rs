@@ -18,6 +18,7 @@ pub mod label;
 pub mod level;
 pub mod merge;
 pub mod own_place;
+pub mod paused_access;
 pub mod payload;
 pub mod people;
 pub mod photo;
@@ -46,6 +47,7 @@ pub use ids::{ActionId, FileHash, ImportId};
 pub use label::{LabelError, LabelKind, LabelRename};
 pub use level::{FeatureLevel, Levels};
 pub use own_place::{OwnPlace, PlaceChange};
+pub use paused_access::{PausedAccess, SecretHashes};
 pub use payload::version;
 pub use payload::version::{FileChange, FileMove, VersionStep};
 pub use payload::{

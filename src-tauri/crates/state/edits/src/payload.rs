@@ -22,6 +22,7 @@ use crate::ids::{ActionId, FileHash, ImportId};
 use crate::label::{LabelKind, LabelRename};
 use crate::level::FeatureLevel;
 use crate::own_place::PlaceChange;
+use crate::paused_access::{PausedAccess, SecretHashes};
 use crate::settings::SettingsChange;
 use crate::standing::Report;
 use crate::upload_note::{SenderId, UploadNote};
@@ -189,6 +190,10 @@ pub enum LibraryEdit {
     Reported(Report),
     /// Something has happened to a link whose files are in a cloud.
     CloudLink(CloudLinkId, cloud_link::Step),
+    /// A restore closes what it has brought back.
+    AccessPaused(PausedAccess),
+    /// A person lets paused tokens and links work again.
+    AccessResumed(SecretHashes),
 }
 
 /// The backup's folder, as one device sees it.

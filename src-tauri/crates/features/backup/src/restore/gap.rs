@@ -1,9 +1,9 @@
 //! The edits that a restore adds when a part of the ledger is lost in the backup. The lost blocks are the *gap*, and
 //! the readable blocks after them are *behind* the gap.
 //!
-//! The lost blocks may have hidden a photo or revoked a link. If the restore just went on, a visitor with a revoked
-//! link could see the album again. So all links and tokens are revoked until a person confirms them, and originals
-//! without a record come back hidden. Photos that were purged behind the gap are hidden, and purged again later.
+//! The lost blocks may have hidden a photo, so originals without a record come back hidden. Photos that were purged
+//! behind the gap are hidden, and purged again later. The tokens, links and settings from behind the gap wait until a
+//! person resumes access (`access.rs`).
 //!
 //! The restored device is no member before its first change, so it cannot write edits of its own. It adds these edits
 //! as pending copies by [`RESTORE_AUTHOR`], like adopted edits.
@@ -13,8 +13,7 @@ use std::path::Path;
 
 use bytes::Bytes;
 use kinfolio_backup_branches::joining::{RESTORE_AUTHOR, empty_copy, ledger_has};
-use kinfolio_catalog::album::AlbumSetting;
-use kinfolio_catalog::{FileHash, LibraryEdit, PhotoChange, SettingsChange, View};
+use kinfolio_catalog::{FileHash, LibraryEdit, SettingsChange, View};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::tasks::power;
@@ -32,7 +31,7 @@ use crate::Backup;
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
 struct Remaining {
-    /// The edits, in hexadecimal, that bring back links, tokens and the settings from behind the gap.
+    /// The edits, in hexadecimal, that bring back the links, tokens and settings from behind the gap.
     access: Vec<String>,
     /// The photos that were purged behind the gap. An adopted copy cannot purge, so [`RepeatingPurges`] does that.
     purges: BTreeSet<FileHash>,
@@ -118,31 +117,12 @@ pub(super) async fn mark_handled(
     Ok(messages)
 }
 
-/// Revokes all links and tokens, hides the photos that were `purged` behind the gap, and saves the edits that
-/// [`resume_access`] writes. `later` are the changes of settings behind the gap. Returns whether there is anything to
-/// confirm.
-pub(super) async fn close_access(
-    (root, node): (&Path, &Node),
-    view: &View,
+/// Saves what a copy cannot do: the purges of the photos in `purged`, and the `later` changes of settings.
+pub(super) fn save_remaining(
+    root: &Path,
     purged: BTreeSet<FileHash>,
     later: Vec<SettingsChange>,
-) -> Result<bool> {
-    let mut revoke = SettingsChange::default();
-    let mut grant = SettingsChange::default();
-    for (hash, (token, _)) in view.tokens()? {
-        revoke.tokens.insert(hash, None);
-        grant.tokens.insert(hash, Some(token));
-    }
-    for (name, album) in view.albums()? {
-        for (hash, link) in album.links {
-            revoke
-                .albums
-                .push((name.clone(), AlbumSetting::Link(hash, None)));
-            grant
-                .albums
-                .push((name.clone(), AlbumSetting::Link(hash, Some(link))));
-        }
-    }
+) -> Result<()> {
     // These settings belong to the devices and the backup of that time, so they do not come back.
     let later = later.into_iter().map(|change| SettingsChange {
         backup: None,
@@ -151,28 +131,13 @@ pub(super) async fn close_access(
         secrets_version: None,
         ..change
     });
-    let encode = |change: SettingsChange| {
-        (change != SettingsChange::default()).then(|| LibraryEdit::Settings(change).encode())
-    };
-    let access = [grant].into_iter().chain(later).filter_map(encode);
-    let access: Vec<_> = access.map(hex::encode).collect();
-    let change = PhotoChange {
-        hidden: Some(true),
-        ..PhotoChange::default()
-    };
-    let photos = Vec::from_iter(purged.iter().copied());
-    let hiding = kinfolio_core::writing::submit::payloads(&photos, &change, Default::default());
-    let edits: Vec<_> = encode(revoke).into_iter().chain(hiding).collect();
-
-    let is_paused = !access.is_empty();
+    let access = later
+        .filter(|change| *change != SettingsChange::default())
+        .map(|change| hex::encode(LibraryEdit::Settings(change).encode()));
     file(root).write(&Remaining {
-        access,
+        access: access.collect(),
         purges: purged,
-    })?;
-    if !edits.is_empty() {
-        add(node, view, EditOrder::Last, edits).await?;
-    }
-    Ok(is_paused)
+    })
 }
 
 /// The photos that were purged behind the gap, until [`RepeatingPurges`] has purged them again.
@@ -180,27 +145,21 @@ pub(super) fn purges(root: &Path) -> BTreeSet<FileHash> {
     read_remaining(root).purges
 }
 
-/// Whether a restore has switched links and tokens off, and nobody has confirmed them since.
-pub fn is_access_paused(backup: &Backup) -> bool {
-    !read_remaining(backup.layout().root()).access.is_empty()
+/// The edits with the links, tokens and settings from behind the gap, until [`forget_settings`].
+pub(super) fn settings(root: &Path) -> Vec<Bytes> {
+    let edits = read_remaining(root).access.into_iter();
+    edits
+        .filter_map(|edit| hex::decode(edit).ok().map(Bytes::from))
+        .collect()
 }
 
-/// Switches the links and tokens on again that a restore has switched off. Returns whether there were any.
-///
-/// # Errors
-/// The ledger cannot write.
-pub async fn resume_access(backup: &Backup) -> Result<bool> {
-    let _guard = backup.state.settings_lock.lock().await;
-    let root = backup.layout().root();
+/// Notes that the ledger has the edits of [`settings`] now.
+pub(super) fn forget_settings(root: &Path) -> Result<()> {
     let mut remaining = read_remaining(root);
-    let edits = std::mem::take(&mut remaining.access).into_iter();
-    let edits = Vec::from_iter(edits.filter_map(|edit| hex::decode(edit).ok().map(Bytes::from)));
-    if edits.is_empty() {
-        return Ok(false);
+    if std::mem::take(&mut remaining.access).is_empty() {
+        return Ok(());
     }
-    send(backup, edits).await?;
-    file(root).write(&remaining)?;
-    Ok(true)
+    file(root).write(&remaining)
 }
 
 /// The worker that repeats the purges from behind the gap, after this device's first change. Like any purge, that

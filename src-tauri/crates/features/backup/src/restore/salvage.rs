@@ -21,9 +21,9 @@ use kinfolio_environment::threads::block_in_place;
 use kinfolio_messages::Message;
 use kinfolio_node::{Height, Node, Positions};
 
-use super::backup_choice;
 use super::gap::{self, EditOrder};
 use super::unrecorded::{self, Unrecorded};
+use super::{access, backup_choice};
 use crate::bundles::{left_out_of_restore, take_for_restore};
 use crate::messages::{self, about_device};
 
@@ -122,12 +122,17 @@ impl Source<'_> {
             let findings = &mut others.findings;
             let purged = std::mem::take(&mut findings.purged);
             let later = std::mem::take(&mut findings.settings);
-            if gap::close_access((root, node), &view, purged, later).await? {
-                left_out.push(messages::ACCESS_PAUSED.into());
-            }
+            hide(node, &view, &purged).await?;
+            gap::save_remaining(root, purged, later)?;
         }
         let waiting = waiting_messages(&view, &others)?;
         drop(view);
+        // The edits above may have hidden the only hidden photos, so this needs a new view.
+        let is_paused = access::close(root, node, &self.view().await?).await?;
+        // Without a gap nothing is left out, and the status alone says that access is paused.
+        if is_paused && has_gap {
+            left_out.push(messages::ACCESS_PAUSED.into());
+        }
         if !self.own.ranges.is_empty() {
             backup_choice::save_if_undecided(root, node, store, has_gap).await?;
         }

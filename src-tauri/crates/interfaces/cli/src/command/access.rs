@@ -10,7 +10,7 @@ use kinfolio_api_types::access::{NewPassword, NewSignInCode, SignInCode};
 use kinfolio_environment::stdin;
 use qrcode::QrCode;
 use qrcode::render::unicode::Dense1x2;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::api::Api;
 use crate::failure::{Failure, Result};
@@ -26,7 +26,18 @@ pub(crate) enum PasswordCommand {
     /// Ask for a new password, or read it from stdin
     Set,
     /// Remove it; browsers that signed in with it are signed out
-    Remove,
+    Remove {
+        /// Do not ask for confirmation
+        #[arg(long)]
+        yes: bool,
+    },
+}
+
+#[derive(Debug, Args)]
+pub(crate) struct SignOutArgs {
+    /// Do not ask for confirmation
+    #[arg(long)]
+    yes: bool,
 }
 
 #[derive(Debug, Args)]
@@ -45,12 +56,13 @@ pub(crate) async fn password(
         PasswordCommand::Set => Some(NewPassword {
             password: read_password()?,
         }),
-        PasswordCommand::Remove => None,
+        PasswordCommand::Remove { .. } => None,
     };
+    let is_agreed = matches!(command, PasswordCommand::Remove { yes: true });
     let api = Api::open(root).await?;
     let done = match &new {
         Some(new) => api.send::<_, ()>(Method::PUT, PASSWORD, new).await,
-        None => api.delete(PASSWORD).await,
+        None => remove_password(&api, is_agreed, output).await,
     };
     api.close().await;
     done?;
@@ -58,6 +70,17 @@ pub(crate) async fn password(
         "Done.\n".to_owned()
     })?;
     Ok(ExitCode::SUCCESS)
+}
+
+/// Without a password nothing is opened that one has protected, so there is no question then.
+async fn remove_password(api: &Api, is_agreed: bool, output: &Output) -> Result<()> {
+    let session: Value = api.get("/api/v1/session").await?;
+    if session["has_password"] == true {
+        let question =
+            "Remove the password? Anybody at one of your PCs can then open the hidden photos.";
+        output.confirm(question, is_agreed).await?;
+    }
+    api.delete(PASSWORD).await
 }
 
 /// It is no argument, because other accounts can see those.
@@ -103,7 +126,10 @@ pub(crate) async fn sign_in_code(api: &Api, args: &SignInCodeArgs, output: &Outp
     })
 }
 
-pub(crate) async fn sign_out(api: &Api, output: &Output) -> Result<()> {
+pub(crate) async fn sign_out(api: &Api, args: &SignOutArgs, output: &Output) -> Result<()> {
+    if output.asks(args.yes) {
+        output.agreed("Sign out all browsers?").await?;
+    }
     api.delete::<()>("/api/v1/sessions").await?;
     output.print(&json!({ "signed_out": true }), |_| {
         "All browsers are signed out.\n".to_owned()

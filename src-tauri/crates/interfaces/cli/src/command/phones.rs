@@ -43,6 +43,9 @@ enum PhonesCommand {
         /// Its name
         #[arg(value_name = "NAME")]
         name: String,
+        /// Do not ask for confirmation
+        #[arg(long)]
+        yes: bool,
     },
 }
 
@@ -65,7 +68,11 @@ pub(crate) async fn run(api: &Api, args: &PhonesArgs, output: &Output) -> Result
             }
             output.print(&connected, |connected| format!("{}\n", connected.token))
         }
-        Some(PhonesCommand::Revoke { name }) => {
+        Some(PhonesCommand::Revoke { name, yes }) => {
+            if output.asks(*yes) {
+                let question = format!("Disconnect the phone {:?} for good?", safe(name));
+                output.agreed(&question).await?;
+            }
             let before: Result<Phones> = api.get(PATH).await;
             let done: Defined = api
                 .delete(&format!("/api/v1/tokens/{}", encoded(name)))

@@ -6,9 +6,9 @@ use std::process::ExitCode;
 
 use clap::Args;
 use kinfolio_api_types::moment;
-use kinfolio_api_types::rehearsal::AccessResumed;
 use kinfolio_common::text;
 use kinfolio_environment::stdin;
+use kinfolio_library::access::password;
 use kinfolio_library::backup::setup::{existing_backup, typed_address};
 use kinfolio_library::node::RecoveryKey;
 use kinfolio_library::restore::{self, Restored};
@@ -16,7 +16,6 @@ use kinfolio_library::{Library, LibraryError, device_name, household, ledger};
 use serde::Serialize;
 use tokio::time::Instant;
 
-use crate::api::Api;
 use crate::failure::{Failure, PARTLY_DONE, Result};
 use crate::output::{Output, counted, push_line, safe};
 
@@ -68,8 +67,10 @@ struct RestoredBody {
     restored: bool,
     /// Whether it never will.
     read_only: bool,
-    /// Whether links and tokens are off because of a gap.
+    /// Whether links and tokens wait for `kinfolio resume-access`.
     access_paused: bool,
+    /// Whether hidden photos are locked until a person sets or removes the password.
+    hidden_locked: bool,
     /// The folders in place of the earlier devices, for which a person has to say where they are now.
     #[serde(skip_serializing_if = "is_zero")]
     folder_questions: u64,
@@ -120,17 +121,18 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
         bar.set_length(all);
         bar.set_position(here);
     };
-    let (status, as_of, originals, bucket) = loop {
+    let (status, as_of, originals, bucket, hidden_locked) = loop {
         let library = Library::open(root).await?;
         let originals = restore::originals(library.backup(), show).await;
         let status = ledger::status(&library).await?;
         let as_of = restore::as_of_ms(library.backup());
         let bucket = household::settings(library.core()).backup;
+        let is_locked = password::is_undecided(library.access());
         library.close().await;
         match originals {
             // The library is opened again without the checkpoint and replays the whole ledger.
             Err(LibraryError::FalseCheckpoint { .. }) => from_checkpoint = false,
-            originals => break (status, as_of?, originals?, bucket),
+            originals => break (status, as_of?, originals?, bucket, is_locked?),
         }
     };
     let read_only = status.is_read_only;
@@ -165,6 +167,7 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
         restored,
         read_only,
         access_paused,
+        hidden_locked,
         folder_questions,
         not_restored: &restore::NOT_RESTORED,
         seconds: begun.elapsed().as_secs_f64(),
@@ -177,18 +180,6 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
             ExitCode::from(PARTLY_DONE)
         },
     )
-}
-
-/// `kinfolio resume-access`.
-pub(crate) async fn resume_access(api: &Api, output: &Output) -> Result<()> {
-    let resumed: AccessResumed = api.post("/api/v1/backup/resume-access", &()).await?;
-    output.print(&resumed, |resumed| {
-        if resumed.resumed {
-            "The links and tokens work again.\n".to_owned()
-        } else {
-            "No restore has switched links or tokens off here.\n".to_owned()
-        }
-    })
 }
 
 /// Reads the key from a file or stdin. Errors never repeat the content.
@@ -283,17 +274,20 @@ fn describe(body: &RestoredBody) -> String {
             "This library only shows the backup. It never writes there, and refuses changes.\n",
         );
     } else if body.restored {
-        let access = if body.access_paused {
-            "The"
-        } else {
-            "Their tokens and links still work, and the"
-        };
-        push_line!(
-            text,
+        text.push_str(
             "The first change here makes this device the household's only member and removes the earlier \
             devices.\nIf one of them still works, join it instead: run kinfolio invite there.\n\
-            {access} page Hidden has no password until you set one.\n\
-            If one was stolen, begin with: kinfolio devices remove NAME --stolen"
+            If one was stolen, begin with: kinfolio devices remove NAME --stolen\n",
+        );
+    }
+    if body.access_paused && !body.read_only {
+        text.push_str(
+            "Links, tokens and phones are off until you run `kinfolio resume-access`, which lists them with --list.\n",
+        );
+    }
+    if body.hidden_locked {
+        text.push_str(
+            "Hidden photos are locked until you run `kinfolio password set` or `kinfolio password remove`.\n",
         );
     }
     text

@@ -158,13 +158,6 @@ fn describe(status: &LedgerStatus) -> String {
     for file in &status.lost_files {
         push_line!(text, "file       {}", safe(&file.detail));
     }
-    if status.access_paused {
-        push_line!(
-            text,
-            "access     links and tokens are off, because the backup that this library was restored from had a gap. \
-            Hide again what must be hidden, then run `kinfolio resume-access`"
-        );
-    }
     if let Some(standing) = advice(&status.standing, &device.id, &status.members) {
         push_line!(text, "standing   {standing}");
     }

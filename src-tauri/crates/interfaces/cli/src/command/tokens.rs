@@ -3,10 +3,11 @@
 use clap::{Args, Subcommand};
 use kinfolio_api_types::State;
 use kinfolio_api_types::access::{
-    AdminToken, NewToken, ScopeBody, TokenBody, TokenCreated, Tokens,
+    AdminToken, NewToken, ScopeBody, TOKEN_LIFETIME, TokenBody, TokenCreated, Tokens,
 };
 use kinfolio_api_types::labels::Defined;
 use kinfolio_library::catalog::Span;
+use kinfolio_library::catalog::settings::ParseSpanError;
 
 use crate::api::{Api, encoded};
 use crate::failure::Result;
@@ -30,18 +31,34 @@ enum TokensCommand {
         /// What it allows; each scope includes the ones before it
         #[arg(long, value_name = "metrics|read|add|edit|admin")]
         scope: ScopeBody,
-        /// How long it works, such as 90d or 12h [default: forever]
-        #[arg(long, value_name = "TIME")]
-        expires: Option<Span>,
+        /// How long it works, such as 365d or 12h, or never
+        #[arg(long, value_name = "TIME", default_value = TOKEN_LIFETIME, value_parser = lifetime)]
+        expires: Lifetime,
     },
     /// Revoke a token on all devices
     Revoke {
         /// Its name
         #[arg(value_name = "NAME")]
         name: String,
+        /// Do not ask for confirmation
+        #[arg(long)]
+        yes: bool,
     },
     /// Replace this device's api-token and print the new one; signs out all browsers
-    RenewAdmin,
+    RenewAdmin {
+        /// Do not ask for confirmation
+        #[arg(long)]
+        yes: bool,
+    },
+}
+
+/// How long a token works. `None` is for ever.
+#[derive(Clone, Copy, Debug)]
+struct Lifetime(Option<Span>);
+
+fn lifetime(text: &str) -> Result<Lifetime, ParseSpanError> {
+    let span = (text != "never").then(|| text.parse());
+    span.transpose().map(Lifetime)
 }
 
 pub(crate) async fn run(api: &Api, args: &TokensArgs, output: &Output) -> Result<()> {
@@ -55,7 +72,7 @@ pub(crate) async fn run(api: &Api, args: &TokensArgs, output: &Output) -> Result
             let body = NewToken {
                 name: name.clone(),
                 scope: *scope,
-                expires: expires.map(|span| span.to_string()),
+                expires: expires.0.map(|span| span.to_string()),
             };
             let created: TokenCreated = api.post(PATH, &body).await?;
             if created.details.state == State::Pending {
@@ -65,7 +82,11 @@ pub(crate) async fn run(api: &Api, args: &TokensArgs, output: &Output) -> Result
             }
             output.print(&created, |created| format!("{}\n", created.token))
         }
-        Some(TokensCommand::Revoke { name }) => {
+        Some(TokensCommand::Revoke { name, yes }) => {
+            if output.asks(*yes) {
+                let question = format!("Revoke the token {:?} for good?", safe(name));
+                output.agreed(&question).await?;
+            }
             let done: Defined = api.delete(&format!("{PATH}/{}", encoded(name))).await?;
             output.print(&done, |done| match done.state {
                 State::Committed => "Revoked.\n".to_owned(),
@@ -75,7 +96,11 @@ pub(crate) async fn run(api: &Api, args: &TokensArgs, output: &Output) -> Result
                 }
             })
         }
-        Some(TokensCommand::RenewAdmin) => {
+        Some(TokensCommand::RenewAdmin { yes }) => {
+            if output.asks(*yes) {
+                let question = "Replace the admin token, and sign out all browsers?";
+                output.agreed(question).await?;
+            }
             let renewed: AdminToken = api.post("/api/v1/admin-token", &()).await?;
             output.print(&renewed, |renewed| format!("{}\n", renewed.token))
         }

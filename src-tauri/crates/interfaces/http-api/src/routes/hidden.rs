@@ -6,11 +6,11 @@ use axum::{Extension, Json};
 use kinfolio_api_types::Problem;
 use kinfolio_http_access::Caller;
 use kinfolio_http_access::client::Client;
-use kinfolio_library::access::password;
 use serde::{Deserialize, Serialize};
 
 use super::session::check_password;
-use crate::{App, extract, hidden};
+use crate::hidden::Lock;
+use crate::{App, extract};
 
 /// What unlocks the hidden photos.
 #[derive(Deserialize)]
@@ -35,7 +35,8 @@ pub(crate) struct HiddenKey {
 ///
 /// Any request with `?hidden=KEY` and the same credentials includes hidden photos, for an hour and on this device. The
 /// answer is 403 with `password_needed` or `wrong_password` if the household has a password and it was not given, and
-/// with `not_for_phones` for the token of a phone.
+/// with `not_for_phones` for the token of a phone. Without a password only the PC itself and `admin` get a key, and
+/// others get `password_not_set`. After a restore they get `locked_after_restore`, until the password is set or removed.
 #[cfg_attr(test, utoipa::path(
     post,
     path = "/api/v1/hidden/unlock",
@@ -48,29 +49,43 @@ pub(crate) async fn unlock_hidden(
     Extension(client): Extension<Client>,
     extract::Json(body): extract::Json<UnlockBody>,
 ) -> Result<Json<HiddenKey>, Problem> {
-    let refusal = |code: &str, detail: &str| Problem::new(StatusCode::FORBIDDEN, code, detail);
-    if !hidden::may_unlock(&caller) {
-        let detail = "phones do not show hidden photos: open them on a PC";
-        return Err(refusal("not_for_phones", detail));
-    }
-    if password::version(app.library.access()).is_some() {
-        let detail = "hidden photos need the household's password: send it as `password`";
-        let given = body
-            .password
-            .ok_or_else(|| refusal("password_needed", detail))?;
-        match check_password(&app, &client, &given).await {
-            // A browser that gets 401 takes itself for signed out.
-            Err(problem) if problem.code == "unauthorized" => {
-                return Err(refusal(
-                    "wrong_password",
-                    "the password is wrong: try again",
-                ));
-            }
-            checked => checked?,
-        };
+    match Lock::of(&app.library, &caller)? {
+        Lock::Open => {}
+        Lock::Password => expect_password(&app, &client, body.password.as_deref()).await?,
+        Lock::Phone => {
+            let detail = "phones do not show hidden photos: open them on a PC";
+            return Err(refusal("not_for_phones", detail));
+        }
+        Lock::NotAdmin => {
+            let detail = "the household has no password, so only its PCs and the scope admin open hidden photos: \
+                set one with `kinfolio password set`";
+            return Err(refusal("password_not_set", detail));
+        }
+        Lock::Restored => {
+            let detail = "hidden photos are locked, because a restore does not bring back the password: run \
+                `kinfolio password set`, or `kinfolio password remove` to go without one";
+            return Err(refusal("locked_after_restore", detail));
+        }
     }
     let key = app.hidden_keys.create(&app.library, &caller);
     Ok(Json(HiddenKey { key }))
+}
+
+fn refusal(code: &str, detail: &str) -> Problem {
+    Problem::new(StatusCode::FORBIDDEN, code, detail)
+}
+
+async fn expect_password(app: &App, client: &Client, given: Option<&str>) -> Result<(), Problem> {
+    let detail = "hidden photos need the household's password: send it as `password`";
+    let given = given.ok_or_else(|| refusal("password_needed", detail))?;
+    match check_password(app, client, given).await {
+        // A browser that gets 401 takes itself for signed out.
+        Err(problem) if problem.code == "unauthorized" => Err(refusal(
+            "wrong_password",
+            "the password is wrong: try again",
+        )),
+        checked => checked.map(drop),
+    }
 }
 
 /// Ends a key to the hidden photos

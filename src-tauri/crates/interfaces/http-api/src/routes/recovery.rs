@@ -124,7 +124,7 @@ pub(crate) async fn theft_steps(
 
 /// Closes the list of steps after a theft
 ///
-/// Refused until the recovery key is replaced.
+/// Refused until the recovery key and the password are replaced.
 #[cfg_attr(test, utoipa::path(
     delete,
     path = "/api/v1/household/theft",

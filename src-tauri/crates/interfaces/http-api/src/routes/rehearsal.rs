@@ -1,11 +1,11 @@
-//! Testing the backup, and what follows a restore from one with a gap.
+//! Testing the backup.
 
 use axum::Json;
 use axum::extract::State;
 use kinfolio_api_types::Problem;
-use kinfolio_api_types::rehearsal::{AccessResumed, RehearsalBody};
+use kinfolio_api_types::rehearsal::RehearsalBody;
 use kinfolio_library::backup::rehearsal;
-use kinfolio_library::{Library, LibraryError, restore};
+use kinfolio_library::{Library, LibraryError};
 
 /// Tests the backup
 ///
@@ -23,21 +23,4 @@ pub(crate) async fn rehearse_restore(
     let closing = library.core().tasks().closing();
     let rehearsed = closing.run_until_cancelled(rehearsal::run(library.backup()));
     Ok(Json(rehearsed.await.ok_or(LibraryError::Closing)??.into()))
-}
-
-/// Switches links and tokens on again
-///
-/// A restore from a backup with a gap switches them off, because the gap may have hidden a photo or revoked one of
-/// them. `access_paused` in `GET /api/v1/ledger` says so. This also applies the settings from behind the gap.
-#[cfg_attr(test, utoipa::path(
-    post,
-    path = "/api/v1/backup/resume-access",
-    tag = "household",
-    responses((status = 200, body = AccessResumed))
-))]
-pub(crate) async fn resume_access(
-    State(library): State<Library>,
-) -> Result<Json<AccessResumed>, Problem> {
-    let resumed = restore::resume_access(library.backup()).await?;
-    Ok(Json(AccessResumed { resumed }))
 }

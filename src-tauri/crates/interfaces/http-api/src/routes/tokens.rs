@@ -101,7 +101,8 @@ pub(crate) async fn renew_admin_token(
 
 /// Sets the household's password
 ///
-/// People who sign in with it have the scope `edit`. Browsers that signed in with the earlier one are signed out.
+/// People who sign in with it have the scope `edit`. Browsers that signed in with the earlier one are signed out. A
+/// password that a stolen device may know is refused with `stolen_password`.
 #[cfg_attr(test, utoipa::path(
     put,
     path = "/api/v1/household/password",

@@ -15,7 +15,7 @@ use crate::household::{
     read_albums, read_levels, read_members, read_or_default, read_settings, read_writers,
 };
 use crate::storage::ReadableTable;
-use crate::{CatalogError, Snapshot, Standings, tables};
+use crate::{CatalogError, PausedAccess, Snapshot, Standings, tables};
 
 /// Methods fail only if the file cannot be read.
 impl Snapshot {
@@ -68,6 +68,12 @@ impl Snapshot {
         let table = self.transaction.open_table(tables::SETTINGS)?;
         let links: CloudLinks = read_or_default(&table, tables::CLOUD_LINKS_KEY)?;
         Ok(links.into_list())
+    }
+
+    /// What restores have closed, and nobody has opened since.
+    pub fn paused_access(&self) -> Result<PausedAccess, CatalogError> {
+        let table = self.transaction.open_table(tables::SETTINGS)?;
+        read_or_default(&table, tables::PAUSED_ACCESS_KEY)
     }
 
     /// The reports about devices that count.

@@ -105,6 +105,8 @@ impl Model {
             | LibraryEdit::Answered(_)
             | LibraryEdit::Reported(_)
             | LibraryEdit::CloudLink(..)
+            | LibraryEdit::AccessPaused(_)
+            | LibraryEdit::AccessResumed(_)
             | LibraryEdit::Supports(_) => return,
             LibraryEdit::Place(_) => (Vec::new(), Vec::new(), None),
             LibraryEdit::PhotoAdded(photo) => {

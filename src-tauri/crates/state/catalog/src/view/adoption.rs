@@ -42,7 +42,9 @@ impl View {
         };
         let mut divided = unchanged(true);
         match &mut edit {
-            LibraryEdit::Supports(_) | LibraryEdit::BackupFound(_) => return Ok(Divided::default()),
+            LibraryEdit::Supports(_)
+            | LibraryEdit::BackupFound(_)
+            | LibraryEdit::AccessResumed(_) => return Ok(Divided::default()),
             // This device may no longer have what it had then.
             LibraryEdit::Verified { .. }
             | LibraryEdit::Kept { .. }

@@ -15,7 +15,7 @@ use super::Tables;
 use crate::held_rows::{self, HeldRow};
 use crate::household::{read_albums, read_members, read_or_default, read_settings, read_writers};
 use crate::storage::ReadableTable;
-use crate::{ActionName, CatalogError, HeldId, Report, Standings, row, tables};
+use crate::{ActionName, CatalogError, HeldId, PausedAccess, Report, Standings, row, tables};
 
 impl Tables<'_> {
     pub(crate) fn put_founders(&mut self, members: &[Member]) -> Result<(), CatalogError> {
@@ -135,6 +135,15 @@ impl Tables<'_> {
         let mut standings: Standings = read_or_default(&self.settings, tables::STANDINGS_KEY)?;
         standings.add(by, report);
         self.put_row(tables::STANDINGS_KEY, &standings)
+    }
+
+    pub(crate) fn change_paused(
+        &mut self,
+        change: impl FnOnce(&mut PausedAccess),
+    ) -> Result<(), CatalogError> {
+        let mut paused = read_or_default(&self.settings, tables::PAUSED_ACCESS_KEY)?;
+        change(&mut paused);
+        self.put_row(tables::PAUSED_ACCESS_KEY, &paused)
     }
 
     pub(crate) fn put_cloud_link(

@@ -28,6 +28,17 @@ pub fn read(core: &Core) -> Result<Standings> {
     Ok(standings)
 }
 
+/// The name of a device that is reported as stolen, and whose removal still waits.
+///
+/// # Errors
+/// The reports cannot be read.
+pub fn stolen_member(core: &Core) -> Result<Option<String>> {
+    let standings = read(core)?;
+    let mut members = core.node().status().members.into_iter();
+    let stolen = members.find(|member| standings.theft_of(member.id).is_some());
+    Ok(stolen.map(|member| member.name))
+}
+
 /// Whether the last decided purge of a file was made by a stolen device after the report of its theft.
 pub(crate) fn has_thief_purged(standings: &Standings, view: &View, id: &FileHash) -> Result<bool> {
     if *standings == Standings::default() || view.snapshot().contains_unpurged(id)? {

@@ -11,6 +11,7 @@ mod folder_in_place;
 mod grouping;
 mod guess;
 mod held;
+mod paused_access;
 mod place;
 mod reread;
 mod settings;
@@ -222,6 +223,8 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
         LibraryEdit::Held(change) => held::to_wire(change),
         LibraryEdit::Answered(ids) => held::answered_to_wire(ids),
         LibraryEdit::Reported(report) => held::report_to_wire(report),
+        LibraryEdit::AccessPaused(paused) => paused_access::paused_to_wire(paused),
+        LibraryEdit::AccessResumed(hashes) => paused_access::resumed_to_wire(hashes),
         LibraryEdit::CloudLink(id, step) => cloud_link::to_wire(*id, step),
         LibraryEdit::Supports(level) => {
             proto::library_edit::Edit::FeaturesSupported(proto::FeaturesSupported {
@@ -289,6 +292,8 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
         proto::library_edit::Edit::ChangeHeld(change) => held::from_wire(change)?,
         proto::library_edit::Edit::HeldChangesAnswered(all) => held::answered_from_wire(&all)?,
         proto::library_edit::Edit::DeviceReported(report) => held::report_from_wire(&report)?,
+        proto::library_edit::Edit::AccessPaused(all) => paused_access::paused_from_wire(&all)?,
+        proto::library_edit::Edit::AccessResumed(all) => paused_access::resumed_from_wire(&all)?,
         proto::library_edit::Edit::CloudLinkChanged(change) => cloud_link::from_wire(change)?,
         proto::library_edit::Edit::PlaceChanged(change) => place::from_wire(change)?,
         proto::library_edit::Edit::LabelMade(made) => change::made_from_wire(&made)?,

@@ -5,6 +5,7 @@ use super::{Advice, AdviceId, Sentence, SentenceId, Tone};
 use crate::ledger::{LedgerStatus, MemberBody};
 use crate::safety::{AbsentBody, PlaceKind};
 use crate::tasks::{BucketBody, RefusedBody};
+use crate::theft::UnfinishedTheft;
 use crate::transfers::BehindBody;
 
 /// A device is a few blocks behind for a moment after every change elsewhere, which is not worth a word.
@@ -124,10 +125,12 @@ pub(super) fn before_risks(status: &LedgerStatus) -> Option<Concern> {
         Concern::new(Tone::Good, SentenceId::ReadOnly)
             .advising(AdviceId::ReadOnly)
             .after(SentenceId::InBackup)
+    } else if let Some(theft) = &status.theft {
+        after_theft(theft)
     } else if status.lost_files.iter().any(|file| !file.repaired) {
         warn(SentenceId::FileLost)
     } else if status.access_paused {
-        warn(SentenceId::AccessPaused)
+        warn(SentenceId::AccessPaused).advising(AdviceId::AccessPaused)
     } else if status.links_to_clean > 0 {
         warn(SentenceId::LinksToClean).advising(AdviceId::LinksToClean)
     } else if folders
@@ -149,6 +152,20 @@ pub(super) fn before_risks(status: &LedgerStatus) -> Option<Concern> {
     } else {
         folders?
     })
+}
+
+/// Until the key and the password are replaced, a thief can read new photos in the backup, and may sign in.
+fn after_theft(theft: &UnfinishedTheft) -> Concern {
+    if let Some(name) = &theft.removing {
+        return Concern::new(Tone::Trouble, SentenceId::Stolen.naming(name))
+            .advising(AdviceId::Stolen);
+    }
+    let sentence = match (theft.needs_key, theft.needs_password) {
+        (true, true) => SentenceId::OldKeyAndPassword,
+        (true, false) => SentenceId::OldKey,
+        (false, _) => SentenceId::OldPassword,
+    };
+    Concern::new(Tone::Trouble, sentence).advising(AdviceId::OldSecrets)
 }
 
 fn folders(status: &LedgerStatus) -> Option<Concern> {

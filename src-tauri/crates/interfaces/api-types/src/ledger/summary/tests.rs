@@ -219,6 +219,16 @@ fn concerns() -> Vec<(Value, Tone, [SentenceId; 2])> {
         (damage(true), Trouble, [Unsure, Damage]),
         (damage(false), Warning, [Safe, Damage]),
         (
+            json!({ "theft": { "removing": "Laptop", "needs_key": true, "needs_password": false } }),
+            Trouble,
+            [Safe, Stolen],
+        ),
+        (
+            json!({ "access_paused": true, "theft": { "needs_key": false, "needs_password": true } }),
+            Trouble,
+            [Safe, OldPassword],
+        ),
+        (
             json!({ "access_paused": true }),
             Warning,
             [Safe, AccessPaused],

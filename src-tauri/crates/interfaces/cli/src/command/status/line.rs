@@ -16,6 +16,25 @@ pub(super) fn describe(summary: &Summary) -> String {
 /// The lines about what other people see, or would see.
 pub(super) fn describe_sharing(status: &LedgerStatus) -> String {
     let mut text = String::new();
+    if let Some(theft) = &status.theft {
+        let step = if theft.removing.is_some() {
+            "start the other devices, so that the stolen one can be removed"
+        } else if theft.needs_key && theft.needs_password {
+            "run `kinfolio recovery-key --replace` and `kinfolio password set`"
+        } else if theft.needs_key {
+            "run `kinfolio recovery-key --replace`"
+        } else {
+            "run `kinfolio password set`"
+        };
+        push_line!(text, "theft      {step}");
+    }
+    if status.access_paused {
+        push_line!(
+            text,
+            "access     links, tokens and phones are off since a restore: run `kinfolio resume-access`, which lists \
+            them with --list"
+        );
+    }
     if status.held_changes > 0 {
         let count = counted(status.held_changes, "change waits", "changes wait");
         push_line!(text, "held       {count} for a person: run `kinfolio held`");
