@@ -411,7 +411,11 @@ function settingsRequests({ outage }: Script) {
       test: tested,
       prepare: tested,
       rehearse: { ok: true, files: 12, repaired: 0, lost_originals: 0, waiting_originals: 0 },
-      resumeAccess: { resumed: true },
+      pausedAccess: [
+        { id: '0a', kind: 'phone', name: 'Kitchen', scope: 'family', created_at: '2024-05-01T10:00:00Z' },
+        { id: '0b', kind: 'link', name: 'Lake', scope: null, created_at: '2024-06-01T10:00:00Z' },
+      ],
+      resumeAccess: { resumed: true, working: [], revoked: [] },
       settleLateChanges: undefined,
     }),
   };
