@@ -14,8 +14,11 @@ export const backup = {
     data(api.POST('/api/v1/backup/prepare', { body, headers: bearer(token) })),
   /** Reads all that a restore needs, and repairs it. That can take minutes. */
   rehearse: () => data(api.POST('/api/v1/backup/rehearsal')),
-  /** Switches on the links and tokens that a restore has switched off. */
-  resumeAccess: () => data(api.POST('/api/v1/backup/resume-access')),
+  /** The links, tokens and phones that a restore has switched off. */
+  pausedAccess: async () => (await data(api.GET('/api/v1/backup/paused-access'))).paused,
+  /** Switches them on, and revokes those with the ids in `except`. */
+  resumeAccess: (except: string[]) =>
+    data(api.POST('/api/v1/backup/resume-access', { params: { query: { except: except.join(',') } } })),
   /** Accepts or dismisses the changes of a device that wait for a person. */
   settleLateChanges: async (id: string, accept: boolean) => {
     await api.POST('/api/v1/devices/{id}/late-changes', { ...at({ id }), body: { accept } });

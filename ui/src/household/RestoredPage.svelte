@@ -19,6 +19,7 @@
   let open: HTMLButtonElement;
   /** The number of the old PC's folders that this one asks for. */
   let questions = $state(0);
+  let isPaused = $state(false);
 
   const lead = $derived.by(() => {
     if (restored.left_out.length > 0) return t('restored.lead.partly');
@@ -32,11 +33,12 @@
   onMount(async () => {
     const ledger = await connection.backend.ledger().catch(() => null);
     questions = ledger?.folder_questions ?? 0;
+    isPaused = !isReadOnly && (ledger?.access_paused ?? false);
   });
 
   async function openLibrary() {
     await connection.check();
-    if (connection.ledger?.folder_questions) browsing.show({ name: 'household' });
+    if (connection.ledger?.folder_questions || isPaused) browsing.show({ name: 'household' });
   }
 </script>
 
@@ -61,6 +63,9 @@
   {/if}
   {#if questions > 0}
     <p class="note next" data-testid="restored-folders">{t('restored.folders', { count: questions })}</p>
+  {/if}
+  {#if isPaused && !restored.left_out_said?.some(({ id }) => id === 'backup.access_paused')}
+    <p class="note next" data-testid="restored-paused">{t('restored.paused')}</p>
   {/if}
   {#if restored.as_of_ms !== null}
     <p class="note" data-testid="restored-as-of">

@@ -66,10 +66,11 @@
 {/snippet}
 
 <!-- What people have to do after a device was stolen. Every device shows it until somebody closes it. -->
-{#if steps && (steps.device || steps.needs_key)}
+{#if steps && (steps.device || steps.needs_key || steps.needs_password)}
   <section data-testid="theft" class:urgent={steps.needs_key || steps.needs_password}>
     <h3>
-      {steps.device ? t('theft.title', { device: texts.isolated(steps.device) }) : t('theft.key.title')}
+      {#if steps.device}{t('theft.title', { device: texts.isolated(steps.device) })}
+      {:else}{t(steps.needs_key ? 'theft.key.title' : 'access.password.new')}{/if}
     </h3>
     {#if steps.device}<p class="done">{t(steps.removing ? 'theft.removing' : 'theft.removed')}</p>{/if}
     {#each ['tokens', 'links', 'webhooks'] as const as kind (kind)}
@@ -130,7 +131,7 @@
       </ul>
     {/if}
     {#if closing.fault}<p class="fault" role="alert">{closing.fault}</p>{/if}
-    {#if !steps.needs_key}
+    {#if !steps.needs_key && !steps.needs_password}
       <button class="button close" data-testid="theft-close" disabled={closing.busy} onclick={close}>
         {t('theft.close')}
       </button>

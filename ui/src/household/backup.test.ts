@@ -192,6 +192,15 @@ describe('a restored PC', () => {
     expect(text('lost-file')).toContain('The file purges.json of this PC was lost or damaged');
   });
 
+  it('lists what a restore has switched off, and removes what is unticked', async () => {
+    const backend = await open({}, { restored: true, access_paused: true });
+    await untilSaid('access-paused', 'Link to the album');
+    await click('access-paused-phone');
+    expect(text('access-resume')).toContain('remove the others');
+    await click('access-resume');
+    await waitFor(() => expect(backend.backup.resumeAccess).toHaveBeenCalledWith(['0a']));
+  });
+
   it('keeps links and phones off until someone turns them on, also after an error', async () => {
     const backend = await open({}, { restored: true, access_paused: true });
     expect(await faults()).toEqual([]);

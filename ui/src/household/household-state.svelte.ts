@@ -135,8 +135,8 @@ export class HouseholdState {
     }
   }
 
-  async resumeAccess(): Promise<void> {
-    await this.settle(this.backend.backup.resumeAccess());
+  async resumeAccess(except: string[]): Promise<void> {
+    await this.settle(this.backend.backup.resumeAccess(except));
   }
 
   /** Lets the backup store the files that another program has changed. */
