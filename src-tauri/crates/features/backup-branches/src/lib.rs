@@ -204,7 +204,7 @@ pub async fn newest_branch(
     let mut candidates: Vec<Candidate> = Vec::new();
     let confirmed = confirmed::with_ancestors(store, entries);
     let mut unconfirmed = Vec::new();
-    for entry in entries {
+    for entry in parents_first(entries) {
         let EntryKind::EpochStart {
             parent,
             fork,
@@ -221,7 +221,7 @@ pub async fn newest_branch(
         let Ok(branch) = entry.epoch.parse::<EpochId>() else {
             continue;
         };
-        // An epoch is recorded after its parent. If the parent was ignored, the epoch is ignored too.
+        // If the parent was ignored, the epoch is ignored too.
         let parent = match parent {
             None => None,
             Some(parent) => match candidates
@@ -265,6 +265,31 @@ pub async fn newest_branch(
     let mut newest = choose(&candidates);
     newest.others.extend(unconfirmed);
     Ok(newest)
+}
+
+/// The entries in their order, except that the start of an epoch comes after the start of its parent.
+///
+/// An epoch is recorded after its parent. But if the parent's entry is lost, it is written again at the end of the
+/// list, and a restore must still follow the later epochs.
+fn parents_first(entries: &[Entry]) -> Vec<&Entry> {
+    let is_start = |entry: &Entry| matches!(entry.kind, EntryKind::EpochStart { .. });
+    let mut ordered: Vec<&Entry> = Vec::new();
+    let mut waiting = Vec::new();
+    for entry in entries {
+        waiting.push(entry);
+        while let Some(ready) = waiting.iter().position(|entry| match &entry.kind {
+            EntryKind::EpochStart {
+                parent: Some(parent),
+                ..
+            } => ordered
+                .iter()
+                .any(|other| is_start(other) && other.epoch == *parent),
+            _ => true,
+        }) {
+            ordered.push(waiting.remove(ready));
+        }
+    }
+    ordered
 }
 
 /// Whether the backup has the spare of a branch's first segment.
