@@ -2,6 +2,7 @@
 
 mod gaps;
 mod held;
+mod lost_ledger;
 
 use std::fs;
 use std::path::{Path, PathBuf};

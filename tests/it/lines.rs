@@ -326,11 +326,9 @@ fn ledger_data_lost_from_the_bucket_is_reported_and_uploaded_again() {
         }
         let node = home.serve_with(place.set());
         let client = node.client();
-        // The last segment is checked at the start, and the others in a rehearsal.
+        // A hole is simply filled. A lost end may mean that the disk is an older copy, so people are told.
         house::pass(seconds(3));
-        if case == "a hole" {
-            assert_eq!(home.json(["verify", "--backup"])["repaired"], 1);
-        } else {
+        if case != "a hole" {
             let told = bucket(&client)["trouble"].to_string();
             let says = "a part of the household's ledger is missing";
             assert!(told.contains(says), "{case}: {told}");

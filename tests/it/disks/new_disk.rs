@@ -101,6 +101,66 @@ fn a_blank_disk_takes_turns_and_a_lost_one_is_asked_for_until_it_is_replaced() {
 }
 
 #[test]
+fn an_erased_disk_does_not_count_once_it_is_unplugged_and_after_a_restart() {
+    let backup = External::of(Household::found());
+    let home = &backup.home;
+    let node = home.serve();
+    import(home, 3);
+    all_is_there(&node.client());
+    let card = home.folder("photos 3");
+    let may_delete_card = || home.run(["check".as_ref(), card.as_os_str()]).code == Some(0);
+    assert!(may_delete_card());
+
+    fs::remove_dir_all(backup.folder()).unwrap();
+    house::advance(NOTICE);
+    backup.unplug("drawer");
+    house::advance(NOTICE);
+    house::switch_off(node);
+    let _node = home.serve();
+    house::advance(NOTICE);
+    assert!(!may_delete_card());
+    home.finds("is:only-copy", 3);
+    assert_ne!(home.json(["status"])["summary"]["tone"], "good");
+}
+
+#[test]
+fn a_pc_that_never_saw_the_erased_disk_does_not_count_it() {
+    let [(home, at_home), (laptop, at_laptop)] = Household::two();
+    let backup = External::of(home);
+    import(&backup.home, 2);
+    all_is_there(&at_laptop.client());
+    house::switch_off(at_laptop);
+    fs::remove_dir_all(backup.folder()).unwrap();
+    house::advance(NOTICE);
+    backup.unplug("drawer");
+
+    let at_laptop = laptop.serve();
+    house::advance(NOTICE);
+    for node in [&at_home, &at_laptop] {
+        let status = told(&node.client());
+        assert_eq!([&status["originals"], &status["waiting"]], [0, 2]);
+    }
+}
+
+#[test]
+fn a_disk_that_returns_after_a_blank_one_counts_again_without_being_read_back() {
+    let backup = External::of(Household::found());
+    let home = &backup.home;
+    let node = home.serve();
+    import(home, 3);
+    all_is_there(&node.client());
+    backup.swap_for_blank("drawer");
+    house::advance(NOTICE);
+    home.finds("is:only-copy", 3);
+
+    node.hold("Storing");
+    backup.unplug("stick");
+    backup.plug_in("drawer");
+    all_is_there(&node.client());
+    home.finds("is:safe", 3);
+}
+
+#[test]
 fn an_empty_mount_point_is_no_new_disk() {
     let home = Household::found();
     let disk = other_disk();

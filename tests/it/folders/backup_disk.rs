@@ -111,6 +111,30 @@ fn a_blank_disk_or_the_erased_backup_disk_is_asked_about() {
 }
 
 #[test]
+fn a_disk_whose_backup_was_deleted_with_the_folders_above_it_stays_erased() {
+    let mut family = Family::at_home();
+    let above = family.backup.root().join("Family");
+    let folder = above.join("Safe/Photos");
+    fs::create_dir_all(&folder).unwrap();
+    ran(family.pc.command(["household", "--bucket"]).arg(folder)).succeeded();
+    wait();
+    family.is_calm(PHOTOS);
+    fs::remove_dir_all(above).unwrap();
+    wait();
+    family.backup.unplug();
+    family.stay_off_for(1);
+    assert_eq!(family.get("ledger")["in_place_backed_up"], 0);
+
+    // The serial number has shown which disk it was, so no answer brings its copies back.
+    let mut blank = Drive::blank();
+    blank.plug(&family.pc, 'E');
+    family.node().hold("Storing");
+    family.pc.run(["household", "--add-disk"]).succeeded();
+    wait();
+    assert_eq!(family.get("ledger")["in_place_backed_up"], 0);
+}
+
+#[test]
 fn two_backup_disks_that_swap_their_letters_keep_their_own_records() {
     let mut family = Family::at_home();
     let mut new = Drive::blank();

@@ -29,7 +29,7 @@ const WORKERS: [(&str, bool, &str); 6] = [
         "Essential",
         false,
         "Announcing Carrying CatalogFollower Checking Counting DatingByNames DeviceEvents DrawingLeftovers \
-        Expiring Fetching FinishingRemovals FollowingFiles FromDevices Hashing IndexFollower Joining \
+        Expiring Fetching FindingGaps FinishingRemovals FollowingFiles FromDevices Hashing IndexFollower Joining \
         KeepingCopies Ledger LocatingFolders Measuring Migrating NewBlocks Purging ReadingContents \
         RecordingBackupChoice Regrouping Releasing ReleasingPurges RemovingLinkFiles Repairing \
         RepeatingPurges SettingsFollower Voting Watching WatchingDamage",

@@ -19,7 +19,7 @@ use parking_lot::Mutex;
 
 use crate::error::BackupStoreError;
 use crate::guard::Guard;
-use crate::layout::segment;
+use crate::layout::{LedgerFile, OWN, segment};
 use crate::store::BackupStore;
 
 /// The name of the marker file.
@@ -123,6 +123,22 @@ impl BackupStore {
             let mut newest = guard.newest_segment.lock();
             *newest = Some(segment);
         }
+    }
+
+    /// Those of `files` that are missing or empty in the backup's folder. Their spares do not count. Only the folder's
+    /// directories are read, and a cloud is not asked at all.
+    pub fn absent_from_folder<'a>(&self, mut files: Vec<LedgerFile<'a>>) -> Vec<LedgerFile<'a>> {
+        let Some(folder) = &self.folder else {
+            return Vec::new();
+        };
+        block_in_place(|| {
+            files.retain(|file| {
+                let path = folder.join(self.stored_name(&file.path()).as_ref());
+                !path.metadata().is_ok_and(|found| found.len() > 0)
+                    && !path.with_extension(OWN).exists()
+            });
+        });
+        files
     }
 
     /// Checks that the folder exists and still matches its guard. Without this check, a write would create the backup's

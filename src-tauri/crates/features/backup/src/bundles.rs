@@ -192,7 +192,7 @@ impl Bundles {
         }
         backup
             .connection()
-            .update_status(|status| status.flushed_at = Some(state));
+            .update_status_of(store, |status| status.flushed_at = Some(state));
         Ok(())
     }
 

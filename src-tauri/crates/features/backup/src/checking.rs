@@ -3,7 +3,8 @@
 //!
 //! Whenever the backup is opened, one listing gives the length of every original. The same address may lead to an older
 //! copy, another disk or another provider by now. For example, somebody puts last year's clone of the disk in its
-//! place: without the check, this year's photos would still be called safe.
+//! place: without the check, this year's photos would still be called safe. `ledger_files` looks for the ledger in the
+//! same listing.
 //!
 //! A scrub, or a reason for doubt such as a folder without the marker file that identifies it as the backup, also
 //! hashes a random sample. The progress of the hashing is saved for each backup (`check_request`), so it continues
@@ -26,7 +27,7 @@ use kinfolio_core::projection::updating;
 use kinfolio_core::services::KnownBackup;
 use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
-use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_core::writing::submit::send;
 use kinfolio_environment::now_ms;
 use kinfolio_messages::Trouble;
 use tokio::time::Instant;
@@ -34,7 +35,7 @@ use tokio::time::Instant;
 use crate::error::BackupError;
 use crate::original_check::original_id;
 use crate::work::Work;
-use crate::{Backup, check_request, new_blocks};
+use crate::{Backup, check_request, ledger_files, losses, new_blocks};
 
 /// Photos looked up in one step.
 const PHOTOS_PER_STEP: usize = 1024;
@@ -100,7 +101,7 @@ impl Worker<Backup> for Checking {
             }
             record_disk(backup, &store.to_string()).await?;
             check(backup, &store, false).await?;
-            connection.update_status(|status| status.checked = Some(disk_changes));
+            connection.update_status_of(&store, |status| status.checked = Some(disk_changes));
         }
         // Examining writes a test file, so it can fail while the originals are in order. It therefore comes second.
         if self
@@ -115,19 +116,26 @@ impl Worker<Backup> for Checking {
     }
 }
 
-/// Checks the originals with a sample, and finds out what the store does. Returns the number of originals that were
-/// missing or damaged. A device that must not write to the ledger, for example because it is no longer a member, only
-/// reads.
+/// What a check has found.
+pub(crate) struct Checked {
+    /// The number of originals that were missing or damaged.
+    pub(crate) lost: usize,
+    /// Whether the backup has all files that a restore needs of this device's ledger.
+    pub(crate) has_ledger: bool,
+}
+
+/// Checks the originals with a sample, and finds out what the store does. A device that must not write to the ledger,
+/// for example because it is no longer a member, only reads.
 ///
 /// # Errors
 /// [`BackupError::Archived`], or the backup fails.
-pub(crate) async fn check_now(backup: &Backup, store: &BackupStore) -> Result<usize> {
-    let (lost, archived) = check(backup, store, true).await?;
+pub(crate) async fn check_now(backup: &Backup, store: &BackupStore) -> Result<Checked> {
+    let (checked, archived) = check(backup, store, true).await?;
     if backup.may_record() {
         examine(backup, store).await?;
         warn_of_expiry(backup);
     }
-    archived.map_or(Ok(lost), |error| Err(error.into()))
+    archived.map_or(Ok(checked), |error| Err(error.into()))
 }
 
 /// Finds out how a cloud treats files, and shows that in the status. A refusal to delete counts as a problem.
@@ -164,15 +172,14 @@ fn warn_of_expiry(backup: &Backup) {
     }
 }
 
-/// Compares the backup with the ledger's records. Returns the number of originals that were missing or damaged, and the
-/// error about archived originals.
+/// Compares the backup with the ledger's records. Also returns the error about archived originals.
 ///
 /// A sample is hashed if `wants_sample`, and also for the photos that a requested check has not reached yet.
 async fn check(
     backup: &Backup,
     store: &BackupStore,
     wants_sample: bool,
-) -> Result<(usize, Option<BackupError>)> {
+) -> Result<(Checked, Option<BackupError>)> {
     let _guard = backup.state.check_lock.lock().await;
     // Originals that were purged while this device was off must not be reported as lost, so new blocks come first. The
     // worker `NewBlocks` reports any error.
@@ -185,6 +192,10 @@ async fn check(
     // `None` if no check is requested, and `Some(None)` if a requested check has no progress yet.
     let sampled_to = path.exists().then(|| progress.read_cache());
     let inventory = store.inventory().await.map_err(store_error)?;
+    if backup.may_record() {
+        losses::take_back(backup, &name, &inventory).await?;
+    }
+    let has_ledger = ledger_files::check(backup, store, &inventory).await?;
     let mut seen = Cursor::default();
     let mut lost = 0;
     let mut archived = BTreeSet::new();
@@ -206,7 +217,7 @@ async fn check(
         lost += faults.missing.len();
         archived.extend(faults.archived);
         if backup.may_record() {
-            record_lost(backup, &name, &faults.missing).await?;
+            losses::record_lost(backup, &name, &faults.missing).await?;
         }
         if std::mem::replace(&mut seen, upto) == upto {
             break;
@@ -226,7 +237,10 @@ async fn check(
             "checked the backup: originals were missing and will be stored again"
         ),
     }
-    Ok((lost, show_archived(backup, name, archived)))
+    Ok((
+        Checked { lost, has_ledger },
+        show_archived(backup, name, archived),
+    ))
 }
 
 /// Saves and shows which originals are archived in the backup `name`. Returns the error about them, if there are any.
@@ -346,16 +360,4 @@ async fn find_faults(
         }
     }
     Ok(faults)
-}
-
-/// Records in the ledger that the backup does not hold these originals.
-pub(crate) async fn record_lost(backup: &Backup, name: &str, missing: &[FileHash]) -> Result<()> {
-    for chunk in missing.chunks(PHOTOS_PER_PAYLOAD) {
-        let edit = LibraryEdit::Lost {
-            originals: chunk.to_vec(),
-            backup: Some(name.to_owned()),
-        };
-        send(backup, vec![edit.encode()]).await?;
-    }
-    Ok(())
 }

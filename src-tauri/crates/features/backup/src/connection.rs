@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use kinfolio_backup_branches::{BranchRange, as_store_error, store_error};
+use kinfolio_backup_branches::{as_store_error, store_error};
 use kinfolio_backup_store::{Address, BackupKeys, BackupStore, BackupStoreError, Contents};
 use kinfolio_catalog::{FileHash, Settings};
 use kinfolio_core::backup_name::address_of;
@@ -28,6 +28,7 @@ use tokio::sync::watch;
 
 use crate::archived::Archived;
 use crate::credentials::connect;
+use crate::doubts::Doubts;
 use crate::error::BackupError;
 use crate::keys::{Keys, key_fingerprint};
 use crate::knowledge::Knowledge;
@@ -69,6 +70,7 @@ pub struct BackupConnection {
     pub(crate) knowledge: Knowledge,
     pub(crate) keys: Keys,
     pub(crate) archived: Archived,
+    pub(crate) doubts: Doubts,
 }
 
 /// Everything that belongs to one choice of a backup. It is reset when the address or the encryption is changed.
@@ -121,6 +123,7 @@ impl BackupConnection {
             knowledge: Knowledge::read(root),
             keys: Keys::new(root, parts.node.clone()),
             archived: Archived::read(root),
+            doubts: Doubts::read(root),
         })
     }
 
@@ -312,12 +315,37 @@ impl BackupConnection {
         change(&mut self.lock_state().status);
     }
 
+    /// Updates the status with what was found in `store`. Nothing changes if that is no longer the open backup.
+    ///
+    /// A worker keeps its store for a whole round, in which the household may choose another backup. What the old disk
+    /// holds says nothing about the new one.
+    pub(crate) fn update_status_of(&self, store: &BackupStore, change: impl FnOnce(&mut Status)) {
+        let mut state = self.lock_state();
+        let opening = state.opened.as_ref().map(|opened| opened.opening());
+        if opening == Some(store.opening()) {
+            change(&mut state.status);
+        }
+    }
+
+    /// Saves whether the backup with this name lacks a part of the ledger, and has the copies counted again.
+    pub(crate) fn set_gap(&self, name: &str, has_gap: bool) {
+        if self.doubts.set_gap(name, has_gap) {
+            self.notify_disk_change();
+        }
+    }
+
     /// Shows the error with which a round of `work` has ended, or clears the problem of `work` if there was none.
     pub(crate) fn report_round(&self, work: Work, error: Option<&LibraryError>) {
         if let Some(BackupStoreError::KeyReplaced { .. } | BackupStoreError::WrongKey { .. }) =
             error.and_then(as_store_error)
         {
             self.lock_state().lacks_key = true;
+        }
+        // A cloud that answers without its bucket is like an erased disk. A folder's disk may just be away.
+        if let Some(BackupStoreError::NoSuchBucket { backup }) = error.and_then(as_store_error)
+            && !backup.starts_with("file:")
+        {
+            self.set_gap(backup, true);
         }
         match error {
             Some(error) => self.report_problem(work, error),
@@ -356,14 +384,6 @@ impl BackupConnection {
         drop(state);
         // Other work may succeed again, too.
         self.end_pauses();
-    }
-
-    /// Tells the open store that it holds this segment. If the segment is missing later, the store knows that the
-    /// folder holds another or an older backup.
-    pub(crate) fn expect_segment(&self, range: &BranchRange, number: u64) {
-        if let Some(store) = &self.lock_state().opened {
-            store.expect_segment(range.folder().as_deref(), number);
-        }
     }
 
     /// Wakes the workers that wait for `Trigger::BackupDisk`. `Checking` then compares all originals with the records.
@@ -489,11 +509,11 @@ impl KnownBackup for BackupConnection {
     }
 
     fn is_archived(&self, name: &str, id: &FileHash) -> bool {
-        self.archived.has(name, id)
+        self.archived.has(name, id) || self.doubts.has(name)
     }
 
     fn archive_revision(&self) -> u64 {
-        self.archived.revision()
+        self.archived.revision() + self.doubts.revision()
     }
 
     fn origin_address(&self) -> Option<&str> {

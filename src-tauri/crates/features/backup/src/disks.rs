@@ -34,11 +34,11 @@ use kinfolio_core::services::KnownBackup;
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_node::TaskName;
 
-use crate::checking::record_lost;
 use crate::claim::{ClaimStatus, claim, finish, may_claim};
 use crate::connection::{Disk, is_absent};
 use crate::error::BackupError;
 use crate::local::folder_of;
+use crate::losses::{clear_of_doubt, record_lost};
 use crate::marker::{DiskError, Marker, Refused, intact_marker};
 use crate::setup::{FIRST_DISK, create_folder, disk_id};
 use crate::{Backup, check_request, segment_position};
@@ -163,6 +163,11 @@ pub async fn replace_disk(backup: &Backup, old: Option<&str>) -> Result<()> {
     };
     if let Some(old) = old {
         forget_copies(backup, &address, old).await?;
+        for name in connection.doubts.missed_at(&address) {
+            if disk_id(&name) == old {
+                connection.doubts.forget_missed(&name);
+            }
+        }
     }
     let Some(new) = new else {
         return Ok(());
@@ -227,19 +232,28 @@ async fn open_for_new_backup(backup: &Backup) -> Result<BackupStore> {
     Ok(store)
 }
 
-/// Starts a backup in `store` by writing its marker, and opens it.
+/// Starts a backup in `store` by writing its marker, and opens it. The person has said which disk this is, so the
+/// others are no longer in doubt.
 async fn start_backup(backup: &Backup, store: &BackupStore, is_first: bool) -> Result<()> {
     let marker = Marker::new(backup.node().status().household_id, is_first);
     write_marker(backup, store, marker).await?;
-    backup.connection().open().await.transpose().map(drop)
+    let Some(opened) = backup.connection().open().await.transpose()? else {
+        return Ok(());
+    };
+    let name = opened.to_string();
+    // What is known under this name may be about the disk that was replaced.
+    backup.connection().knowledge.request_repair(&name)?;
+    clear_of_doubt(backup, address_of(&name)).await
 }
 
-/// The ids of the disks at this address that hold originals.
+/// The ids of the disks at this address that hold originals, or did so until they were missed.
 async fn known_disks(backup: &Backup, address: &str) -> Result<Vec<String>> {
+    let mut names = BTreeSet::from_iter(backup.connection().doubts.missed_at(address));
     let address = address.to_owned();
     let core = backup.showing_hidden(true);
-    let names = core.read(move |view| Ok(view.stored_at(&address)?)).await?;
-    Ok(names.keys().map(|name| disk_id(name).to_owned()).collect())
+    let stored = core.read(move |view| Ok(view.stored_at(&address)?)).await?;
+    names.extend(stored.into_keys());
+    Ok(names.iter().map(|name| disk_id(name).to_owned()).collect())
 }
 
 /// Records that the disk with the id `disk` holds nothing, also under the paths that it has on other PCs.
@@ -281,10 +295,11 @@ async fn forget_copies(backup: &Backup, address: &str, disk: &str) -> Result<()>
 }
 
 /// The disks that take turns at the backup's address, for the status, with the first disk first. `here` is the name of
-/// the connected backup.
+/// the connected backup, and `missed` are those of the disks that may be erased.
 pub(crate) fn disks(
     layout: &Layout,
     here: Option<String>,
+    missed: Vec<String>,
     counts: Option<&CopyCounts>,
 ) -> Vec<Disk> {
     let here = here.filter(|name| name.starts_with("file:"));
@@ -292,8 +307,8 @@ pub(crate) fn disks(
         return Vec::new();
     };
     let mut known = counts.disks.clone();
-    if let Some(here) = &here {
-        known.entry(here.clone()).or_default();
+    for name in missed.into_iter().chain(here.clone()) {
+        known.entry(name).or_default();
     }
     let disk = |(name, held): (String, OnDisk)| Disk {
         id: disk_id(&name).to_owned(),

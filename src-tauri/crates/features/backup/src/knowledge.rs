@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use kinfolio_backup_branches::Fork;
+use kinfolio_backup_branches::{BranchRange, Fork};
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_node::{DeviceId, Height};
@@ -56,6 +56,23 @@ pub(crate) struct BackupKnowledge {
     pub(crate) rehearsed_to: Option<(String, u64, Height)>,
     /// When a rehearsal last found everything that a restore needs, in Unix milliseconds.
     pub(crate) rehearsed_ms: Option<i64>,
+    /// For each branch that this device's chain has left: the last block that the chain has of it, and the number of
+    /// segments up to that block.
+    segments: BTreeMap<String, (Option<Height>, u64)>,
+    /// The id that the operating system gave the backup's disk when it was last opened.
+    pub(crate) disk: Option<String>,
+}
+
+impl BackupKnowledge {
+    /// The number of segments that hold the blocks of a range with an end, if they were counted.
+    pub(crate) fn segments_of(&self, range: &BranchRange) -> Option<u64> {
+        let (to, count) = self.segments.get(&range.name())?;
+        (*to == range.to).then_some(*count)
+    }
+
+    pub(crate) fn set_segments(&mut self, range: &BranchRange, count: u64) {
+        self.segments.insert(range.name(), (range.to, count));
+    }
 }
 
 impl Knowledge {

@@ -14,11 +14,13 @@
 //! - If the backup votes, each vote waits until the blocks below it are stored.
 //!
 //! The device saves how far the backup reaches (`segment_position`). It checks the last segment at the start and once
-//! an hour. If that segment is missing, it reports the loss and writes the end again. `rehearsal`, the test that a
-//! restore would work, checks and repairs the other segments.
+//! an hour. If that segment is missing, it reports the loss and writes the end again. `ledger_files` notices that other
+//! segments are missing, and `rehearsal`, the test that a restore would work, reads and repairs them.
 
 mod forks;
 mod next_segment;
+#[cfg(test)]
+mod tests;
 
 use std::time::Duration;
 
@@ -28,7 +30,8 @@ use kinfolio_backup_store::{BackupStore, BackupStoreError};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
-use kinfolio_node::{Excerpt, Height};
+use kinfolio_environment::threads::block_in_place;
+use kinfolio_node::{BlockHash, Excerpt, Height};
 use tokio::time::{Instant, sleep};
 
 use crate::Backup;
@@ -268,6 +271,26 @@ pub(crate) async fn forget(backup: &Backup) {
     *backup.state.ledger_progress.lock().await = LedgerProgress::default();
 }
 
+/// The hash of this device's block at `height`. `None` above its tip.
+pub(crate) fn own_hash(backup: &Backup, height: Height) -> Result<Option<BlockHash>> {
+    let block = block_in_place(|| backup.node().block(height)).map_err(LibraryError::Node)?;
+    Ok(block.map(|block| block.hash()))
+}
+
+/// Gives the local blocks of `range` a branch of their own, if the backup has other blocks at their heights.
+pub(crate) async fn fork_off(
+    backup: &Backup,
+    store: &BackupStore,
+    range: &BranchRange,
+) -> Result<()> {
+    let _guard = backup.state.ledger_progress.lock().await;
+    // The worker may have found the fork meanwhile.
+    if own_ranges(backup, store).contains(range) {
+        forks::detect(backup, store, range).await?;
+    }
+    Ok(())
+}
+
 /// Stores the blocks that `store` lacks. After a fork it starts again, because the chain has other ranges then.
 async fn store_missing(
     backup: &Backup,
@@ -327,7 +350,7 @@ async fn store_ranges(
             Some(theirs) => theirs,
             None => match create(backup, store, range, &mut position).await? {
                 Created::Ours => {
-                    save_progress(backup, range, position);
+                    save_progress(backup, store, range, position);
                     continue;
                 }
                 Created::Nothing => break Outcome::Done,
@@ -367,15 +390,15 @@ async fn store_ranges(
             progress.compared_tip = Some(tip);
             break Outcome::Ahead;
         }
-        save_progress(backup, range, position);
+        save_progress(backup, store, range, position);
     };
-    save_progress(backup, &ranges[position.range_index], position);
+    save_progress(backup, store, &ranges[position.range_index], position);
     // Blocks above the local tip do not count as this device's.
     if let Some(tip) = progress.compared_tip {
         let blocks = Some(position.next.min(tip + 1));
         backup
             .connection()
-            .update_status(|status| status.blocks = blocks);
+            .update_status_of(store, |status| status.blocks = blocks);
     }
     progress.advance_to(position);
     Ok(outcome)

@@ -9,7 +9,8 @@
 //!   `copies` downloads them.
 //! - The ledger: `ledger` uploads blocks, `new_blocks` downloads them, `bundles` exchanges pending edits, `joining`
 //!   adopts other branches, and `voting` lets the backup vote.
-//! - Checks: `checking` finds missing originals, and [`rehearsal`] tests everything that a restore needs.
+//! - Checks: `checking` finds missing originals, `ledger_files` finds missing files of the ledger, and [`rehearsal`]
+//!   tests everything that a restore needs. `losses` and `doubts` keep what is gone from counting.
 //! - [`restore`] creates a library from a backup.
 //!
 //! The household's settings name the backup, unless `KINFOLIO_BUCKET_URL` names another backup for this device. A
@@ -30,13 +31,16 @@ mod connection;
 mod copies;
 pub mod credentials;
 mod disks;
+mod doubts;
 mod error;
 mod joining;
 mod keys;
 mod knowledge;
 mod ledger;
+mod ledger_files;
 pub mod link_files;
 mod local;
+mod losses;
 mod marker;
 pub mod messages;
 mod metered;
@@ -106,7 +110,8 @@ struct State {
     other_branches: Mutex<kinfolio_backup_branches::joining::OtherBranches>,
     /// Held during a rehearsal, so that only one runs at a time.
     rehearsal_lock: Mutex<()>,
-    /// Held while the originals are checked, so that only one check runs at a time.
+    /// Held while the originals are checked or the records of a missed disk are changed, so that only one of these
+    /// runs at a time.
     check_lock: Mutex<()>,
     /// The budget for requests to a cloud.
     pace: parking_lot::Mutex<pace::Pace>,
@@ -142,6 +147,7 @@ pub fn start(backup: &Backup, files: Arc<dyn PhotoFiles>) {
     worker::start(backup, checking::Checking::default());
     worker::start(backup, watching::Watching);
     worker::start(backup, ledger::Ledger::default());
+    worker::start(backup, ledger_files::FindingGaps::default());
     worker::start(backup, checkpoints::Checkpoints::default());
     worker::start(backup, voting::Voting);
     worker::start(backup, restore::RecordingBackupChoice);

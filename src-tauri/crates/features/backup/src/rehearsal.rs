@@ -1,5 +1,6 @@
 //! Tests that a restore would work, without doing one. A *rehearsal* reads every file of the ledger and a sample of the
-//! originals, and writes again what is damaged or missing.
+//! originals, and writes again what is damaged or missing. It passes only if the files lead through every branch of this
+//! device's own chain, up to its tip.
 //!
 //! Nobody reads old files of a backup in daily use, so damage would otherwise show only at a restore, when no device is
 //! left to repair it. Each scrub requests a rehearsal, and *Test the backup now* calls [`run`]. A new backup, and a
@@ -7,10 +8,11 @@
 
 mod repair;
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use kinfolio_backup_branches::store_error;
-use kinfolio_backup_store::BackupStore;
+use kinfolio_backup_store::{BackupStore, BackupStoreError};
 use kinfolio_catalog::Cursor;
 use kinfolio_core::error::{Code, FeatureError, LibraryError, Result};
 use kinfolio_core::tasks::power;
@@ -18,6 +20,7 @@ use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::now_ms;
 use tokio::sync::watch;
 
+use crate::disks::{MarkerState, ensure_marker};
 use crate::error::BackupError;
 use crate::metered::transfer_kind;
 use crate::restore::{self, RestoreError};
@@ -73,6 +76,12 @@ pub enum RehearsalError {
         "the file {0} in the backup cannot be read: test the backup again, and replace the disk if this happens again"
     )]
     Unreadable(String),
+    /// Blocks of this device's chain are missing in the backup, and could not be written again.
+    #[error(
+        "a restore from the backup {0} would lack a part of the albums, names and other changes: test the backup again, \
+        and replace the disk if this happens again"
+    )]
+    Incomplete(String),
 }
 
 impl FeatureError for RehearsalError {
@@ -98,21 +107,42 @@ pub async fn run(backup: &Backup) -> Result<Rehearsed> {
     if restore::is_read_only(backup) {
         return Err(RestoreError::ReadOnly.into());
     }
-    let store = backup
-        .connection()
-        .open()
-        .await
-        .ok_or(BackupError::NoBackup)??;
+    let mut store = open(backup).await?;
     if !backup.may_record() {
         return Err(RehearsalError::NoMember.into());
     }
+    // A folder that gets its marker during the test would look like another disk.
+    if matches!(
+        ensure_marker(backup, &store).await?,
+        MarkerState::JustWritten
+    ) {
+        store = open(backup).await?;
+    }
+    let rehearsed = rehearse(backup, &store).await;
+    if store.is_in_place() {
+        return rehearsed;
+    }
+    // The disk was erased or pulled out during the test. Opening it again finds out which, and says what to do.
+    open(backup).await?;
+    Err(store_error(BackupStoreError::Replaced {
+        backup: store.local_name(),
+    }))
+}
+
+async fn open(backup: &Backup) -> Result<Arc<BackupStore>> {
+    let opened = backup.connection().open().await;
+    opened.ok_or(BackupError::NoBackup)?
+}
+
+/// A whole rehearsal, from the first file on.
+async fn rehearse(backup: &Backup, store: &BackupStore) -> Result<Rehearsed> {
     let name = store.to_string();
     let _guard = backup.state.rehearsal_lock.lock().await;
     let knowledge = &backup.connection().knowledge;
     knowledge.update(&name, |known| known.rehearsed_to = None)?;
     let mut rehearsed = Rehearsed::default();
-    read_files(backup, &store, u64::MAX, &mut rehearsed).await?;
-    rehearsed.lost_originals = check_originals(backup, &store).await?;
+    read_files(backup, store, u64::MAX, &mut rehearsed).await?;
+    rehearsed.lost_originals = check_originals(backup, store).await?;
     let absent = count_absent(backup, name.clone()).await?;
     rehearsed.waiting_originals = absent.saturating_sub(rehearsed.lost_originals);
     if knowledge.leaves_out_history(&name) {
@@ -142,7 +172,12 @@ async fn check_originals(backup: &Backup, store: &BackupStore) -> Result<u64> {
         knowledge.update(&name, |known| known.is_due = false)?;
         check_request::request_check(backup, &name);
     }
-    let lost = checked? as u64;
+    let checked = checked?;
+    // Files of the ledger have vanished since they were read.
+    if !checked.has_ledger {
+        return Err(RehearsalError::Incomplete(store.local_name()).into());
+    }
+    let lost = checked.lost as u64;
     knowledge.update(&name, |known| {
         known.is_due = lost > 0;
         if !known.is_due && !known.leaves_out_history {
@@ -161,16 +196,24 @@ async fn read_files(
     rehearsed: &mut Rehearsed,
 ) -> Result<bool> {
     store.reach().await.map_err(store_error)?;
+    let connection = backup.connection();
+    let name = store.to_string();
     repair::entries(store, rehearsed).await?;
-    let is_whole = repair::segments(backup, store, files_max, rehearsed).await?;
+    let is_whole = complete_ledger(backup, store, files_max, rehearsed).await;
+    if let Err(Some(RehearsalError::Incomplete(_) | RehearsalError::Unreadable(_))) =
+        is_whole.as_ref().map_err(LibraryError::of_feature)
+        && store.is_in_place()
+    {
+        connection.set_gap(&name, true);
+    }
     if rehearsed.repaired > 0 {
         let files = rehearsed.repaired;
         tracing::warn!(bucket = %store, files, "files of the ledger in the backup were missing or damaged, and were written again");
-        ledger::forget(backup).await;
     }
-    if !is_whole {
+    if !is_whole? {
         return Ok(false);
     }
+    connection.set_gap(&name, false);
     bundles::read_again(backup, store).await?;
     bundles::flush(backup, store).await?;
     for (name, text) in TEXTS {
@@ -179,11 +222,40 @@ async fn read_files(
             .await
             .map_err(store_error)?;
     }
-    let knowledge = &backup.connection().knowledge;
-    knowledge.update(&store.to_string(), |known| {
+    connection.knowledge.update(&name, |known| {
         (known.is_read, known.rehearsed_to) = (true, None);
     })?;
     Ok(true)
+}
+
+/// Repairs the segments and stores the newest, until a restore would find this device's whole chain. Returns false if
+/// it has stopped after about `files_max` files.
+async fn complete_ledger(
+    backup: &Backup,
+    store: &BackupStore,
+    files_max: u64,
+    rehearsed: &mut Rehearsed,
+) -> Result<bool> {
+    let tip = backup.node().tip().height;
+    let mut previous_end = None;
+    loop {
+        let end = repair::segments(backup, store, files_max, rehearsed).await?;
+        // The worker's position is searched for again, which also writes the entries of this device that are missing.
+        ledger::forget(backup).await;
+        let Some(end) = end else {
+            return Ok(false);
+        };
+        // The chain gets shorter if this device follows another branch meanwhile.
+        let tip = tip.min(backup.node().tip().height);
+        ledger::store_up_to(backup, store, tip).await?;
+        if end > tip {
+            return Ok(true);
+        }
+        // What was just stored is read in the next pass. A pass that gets no further has found a gap.
+        if previous_end.replace(end) == Some(end) {
+            return Err(RehearsalError::Incomplete(store.local_name()).into());
+        }
+    }
 }
 
 /// The worker that does the requested rehearsals and repairs.
@@ -207,17 +279,21 @@ impl Worker<Backup> for Rehearsing {
         let Some(Ok(store)) = backup.connection().open().await else {
             return Ok(Next::Change);
         };
-        if !store.is_marked() || !backup.may_record() {
+        let _guard = backup.state.rehearsal_lock.lock().await;
+        let has_gap = backup.connection().doubts.has_gap(&store.to_string());
+        // Before its first change, a restored device writes only what the next restore would lack.
+        let may_repair = backup.may_record() || has_gap && backup.node().is_restored();
+        if !store.is_marked() || !may_repair {
             return Ok(Next::Change);
         }
-        let _guard = backup.state.rehearsal_lock.lock().await;
         let known = backup.connection().knowledge.of(&store.to_string());
+        let is_whole = known.is_read && !has_gap;
         let is_allowed = backup.power().allows(transfer_kind(&store));
-        if known.is_read && !(known.is_due && is_allowed) {
+        if is_whole && !(known.is_due && is_allowed) {
             return Ok(Next::Change);
         }
         // Only a routine rehearsal of a cloud is spread over several days. A repair must not wait.
-        let files_max = if store.is_folder() || !known.is_read {
+        let files_max = if store.is_folder() || !is_whole {
             u64::MAX
         } else {
             CLOUD_FILES_A_DAY

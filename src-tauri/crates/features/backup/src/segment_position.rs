@@ -14,7 +14,6 @@ use kinfolio_backup_store::BackupStore;
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
-use kinfolio_core::services::KnownBackup;
 use kinfolio_node::{BlockHash, EpochId, Height};
 
 use crate::check_request::{self, for_disk};
@@ -104,7 +103,7 @@ pub(crate) struct SavedProgress {
     /// The number of the last segment that existed on the branch.
     pub(crate) last_segment: u64,
     /// The height after the last block of that segment.
-    next: Height,
+    pub(crate) next: Height,
 }
 
 /// The saved progress of this backup, if it is on the branch of `range`.
@@ -168,20 +167,28 @@ pub(crate) async fn matches_saved_progress(backup: &Backup, store: &BackupStore)
     }
 }
 
-/// Shows in the status and saves that the backup holds everything before `position`. If the file is lost, the position
-/// is searched for again.
-pub(crate) fn save_progress(backup: &Backup, range: &BranchRange, position: SegmentPosition) {
-    let connection = backup.connection();
+/// Shows in the status and saves that `store` holds everything before `position`. If the file is lost, the position is
+/// searched for again.
+///
+/// Nothing is saved for a backup that the household has just left. Its progress would pass for that of the new backup,
+/// which would then never get the earlier branches.
+pub(crate) fn save_progress(
+    backup: &Backup,
+    store: &BackupStore,
+    range: &BranchRange,
+    position: SegmentPosition,
+) {
     if let Some(last) = position.number.checked_sub(1) {
-        connection.expect_segment(range, last);
+        store.expect_segment(range.folder().as_deref(), last);
     }
     let mut is_new = false;
-    connection.update_status(|status| {
+    backup.connection().update_status_of(store, |status| {
         is_new = status.blocks.replace(position.next) != Some(position.next);
     });
-    let Some(address) = connection.name().filter(|_| is_new && position.number > 0) else {
+    if !is_new || position.number == 0 {
         return;
-    };
+    }
+    let address = store.to_string();
     let path = for_disk(&backup.layout().backup_ledger(), &address);
     let text = format!(
         "{address}\n{}\n{}\n{}\n",
@@ -238,6 +245,10 @@ pub(crate) fn report_loss(
         number,
         blocks,
     };
+    // Without its first segment, a restore finds nothing of the branch.
+    if number == 0 {
+        backup.connection().set_gap(&store.to_string(), true);
+    }
     let mut message = lost.message();
     if store.is_folder() {
         message = messages::LOSS_ON_DISK.with_part("loss", message);

@@ -1,6 +1,7 @@
 //! Puts together the backup's status for people: what the workers have reported to the connection, and how far the
 //! backup is behind this device's ledger and originals. It sends no request to a cloud.
 
+use kinfolio_core::backup_name::address_of;
 use kinfolio_core::household::peers;
 use kinfolio_core::services::KnownBackup;
 
@@ -20,7 +21,13 @@ pub fn status(backup: &Backup) -> Option<Status> {
     let name = backup.connection().name();
     let knowledge = &backup.connection().knowledge;
     let known = knowledge.of(name.as_deref().unwrap_or_default());
-    let counted = name.and_then(|name| counts.as_ref()?.backup(&name));
+    let doubts = &backup.connection().doubts;
+    let is_in_doubt = doubts.has(name.as_deref().unwrap_or_default());
+    let missed = doubts.missed_at(address_of(name.as_deref().unwrap_or_default()));
+    let mut counted = name.and_then(|name| counts.as_ref()?.backup(&name));
+    if let Some(counted) = counted.as_mut().filter(|_| is_in_doubt) {
+        counted.waiting += std::mem::take(&mut counted.stored);
+    }
     // The count of stored batches is valid only at the height at which it was taken, because a block takes batches
     // away.
     let stored_batches = status
@@ -34,8 +41,8 @@ pub fn status(backup: &Backup) -> Option<Status> {
         .saturating_sub(stored_batches) as u64;
     let changes_behind = changes_behind + u64::from(lacks_choice);
     let address = status.backup.as_deref().unwrap_or_default();
-    let is_checked = status.checked == Some(*backup.connection().disk_changes().borrow())
-        || !backup.may_record();
+    let is_listed = status.checked == Some(*backup.connection().disk_changes().borrow());
+    let is_checked = !is_in_doubt && (is_listed && known.is_read || !backup.may_record());
     // The backup has gone on without a removed device, so its errors are no fault of the backup.
     let trouble = status.trouble.map(|trouble| {
         if peers::is_removed(backup) {
@@ -54,12 +61,12 @@ pub fn status(backup: &Backup) -> Option<Status> {
         originals: counted.map(|counted| counted.stored.saturating_sub(status.lost)),
         // The count may be a moment old. Originals that arrived since must be stored, too.
         waiting: counted.map(|counted| counted.waiting.max(status.waiting.unwrap_or(0))),
-        // The backup is not called up to date before its originals were checked.
+        // The backup is not called up to date before its originals and its ledger were checked.
         blocks_behind: status
             .blocks
             .map(|held| blocks.saturating_sub(held) + changes_behind.min(1))
             .filter(|behind| *behind > 0 || is_checked),
-        disks: disks::disks(backup.layout(), connected, counts.as_ref()),
+        disks: disks::disks(backup.layout(), connected, missed, counts.as_ref()),
         ..status
     })
 }

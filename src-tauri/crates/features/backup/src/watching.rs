@@ -15,7 +15,7 @@ use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::now_ms;
 
-use crate::{Backup, original_check, storing};
+use crate::{Backup, losses, original_check, storing};
 
 /// How long the backup may take to answer. That is enough for a disk to spin up, while a NAS that is off may never
 /// answer.
@@ -30,16 +30,17 @@ const SEEN_AGE_MS: u64 = 6 * 3_600_000;
 /// An original is verified again when the ledger's newest record of a disk is this old.
 const RECORD_AGE_MS: u64 = 30 * 86_400_000;
 
-/// The worker that notes regularly that the backup is still there.
+/// The worker that notes regularly that the backup is still there, and tells the household of a disk that is missed.
 pub(crate) struct Watching;
 
 impl Worker<Backup> for Watching {
     const WORK: power::Work = power::Work::Essential;
     const IS_BULK: bool = true;
-    const ERRORS: Errors<Backup> = Errors::Log("cannot record that the backup is still there");
-    const TRIGGERS: &'static [Trigger] = &[Trigger::BackupDisk];
+    const ERRORS: Errors<Backup> = Errors::Log("cannot record whether the backup is still there");
+    const TRIGGERS: &'static [Trigger] = &[Trigger::BackupDisk, Trigger::Household];
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
+        losses::record_missed(backup).await?;
         let Some(name) = backup.connection().name() else {
             return Ok(Next::Change);
         };

@@ -7,6 +7,11 @@
 //! A newly chosen folder has no marker yet. Until it gets one, an empty file, the *placeholder*, tells the folder from
 //! an empty mount point. This device has *claimed* an address if it has seen a marker or left a placeholder there. That
 //! is a local note, and not a claim in the ledger.
+//!
+//! If a disk without the backup is connected in the backup's place, the backup's disks are *missed*, and their copies
+//! stop counting (`losses.rs`).
+
+use std::path::Path;
 
 use kinfolio_backup_branches::as_store_error;
 use kinfolio_backup_store::{Address, BackupStore, BackupStoreError};
@@ -67,8 +72,42 @@ impl BackupConnection {
     /// Whether a disk is connected where the backup's was, whatever is on it.
     pub(crate) fn has_disk_at_address(&self) -> bool {
         self.address().is_some_and(|address| {
-            block_in_place(|| self.local.is_on_connected_disk(&address, &self.root))
+            block_in_place(|| {
+                self.local.is_on_connected_disk(&address, &self.root)
+                    || self.is_last_disk_connected(&address)
+            })
         })
+    }
+
+    /// Whether the very disk is connected on which the backup was last found. That shows an erased backup also if the
+    /// folders above it were deleted with it. It blocks.
+    fn is_last_disk_connected(&self, address: &str) -> bool {
+        let last = self.local.get().folder;
+        let last = last.filter(|last| last.address == address && !last.is_on_own_disk);
+        last.is_some_and(|last| last.disk.is_some() && last.disk == connected_disk_id(address))
+    }
+
+    /// Saves that a disk without a backup is connected at `address`. If its serial number does not tell which of the
+    /// backup's disks it is, it may be any of them.
+    fn miss_disks(&self, address: &str) -> Result<()> {
+        // On a PC that has never had the backup's disk, any disk may be at that path.
+        let last = self.local.get().folder;
+        let Some(last) = last.filter(|last| last.address == address) else {
+            return Ok(());
+        };
+        let view = self.household.catalog.view()?;
+        let names = Vec::from_iter(view.stored_at(last.address_in_ledger())?.into_keys());
+        let missed = self.doubts.missed_at(last.address_in_ledger());
+        let id = connected_disk_id(address);
+        let is_connected = |name: &String| id.is_some() && self.knowledge.of(name).disk == id;
+        let is_known = names.iter().chain(&missed).any(is_connected);
+        for name in names.iter().chain(&missed) {
+            if !is_known || is_connected(name) {
+                self.doubts.miss(name.clone(), is_known);
+            }
+        }
+        self.notify_disk_change();
+        Ok(())
     }
 
     /// Saves in the status what is at the address instead of the backup, and returns the error for people.
@@ -81,6 +120,15 @@ impl BackupConnection {
             .filter(|_| is_absent(&error) && self.has_disk_at_address())
             .filter(|address| !block_in_place(|| self.local.is_disk_in_other_use(address)));
         let is_other_disk = other_disk.is_some();
+        let is_news = {
+            let state = self.lock_state();
+            state.opened.is_none() && !state.status.is_other_disk
+        };
+        if let Some(address) = other_disk.as_deref().filter(|_| is_news)
+            && let Err(error) = block_in_place(|| self.miss_disks(address))
+        {
+            tracing::warn!(%error, "cannot find out which backup disk is missed");
+        }
         if let Some(address) = other_disk
             && matches!(error.of_feature(), None | Some(DiskError::Empty { .. }))
         {
@@ -126,14 +174,32 @@ impl BackupConnection {
     pub(super) fn remember_folder(&self, found: Option<FoundFolder>, store: &BackupStore) {
         let marked = found.as_ref().filter(|_| store.is_marked());
         let claimed = marked.map(|found| found.address.clone());
-        let saved = self.local.update(|local| {
+        let disk = marked.map(|found| found.disk.clone());
+        let mut saved = self.local.update(|local| {
             local.folder = found;
             local.claimed.extend(claimed);
         });
+        if let Some(disk) = disk {
+            let name = store.to_string();
+            self.doubts.trust_records(&name);
+            saved = saved.and(self.knowledge.update(&name, |known| known.disk = disk));
+        }
         if let Err(error) = saved {
             tracing::warn!(%error, "cannot save where the backup is on this device");
         }
     }
+}
+
+/// The id of the connected disk that the folder at `address` is or would be on. `None` for the system's disk, which
+/// holds the empty mount points, and for a share, which is listed also while its server is off. It blocks.
+fn connected_disk_id(address: &str) -> Option<String> {
+    let folder = folder_of(address)?;
+    let disks = kinfolio_environment::connected_disks().into_iter();
+    let disk = disks
+        .filter(|disk| folder.starts_with(&disk.root))
+        .max_by_key(|disk| disk.root.components().count())?;
+    let answers = disk.root != Path::new("/") && !disk.may_hang && disk.root.read_dir().is_ok();
+    disk.id.filter(|_| answers)
 }
 
 /// Whether the error says that the backup is not at its address.

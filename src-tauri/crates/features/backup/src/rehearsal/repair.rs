@@ -10,7 +10,7 @@
 //! segment from its own chain, the hiding would be gone, and a restore would show the photo.
 
 use bytes::Bytes;
-use kinfolio_backup_branches::segments::{decode, intact_copies, next_existing};
+use kinfolio_backup_branches::segments::{decode, exists, intact_copies, next_existing};
 use kinfolio_backup_branches::{BranchRange, Entries, Entry, Fork, encode_entry, store_error};
 use kinfolio_backup_store::{BackupStore, LedgerFile, StoredCopy};
 use kinfolio_core::error::Result;
@@ -18,7 +18,7 @@ use kinfolio_node::{Excerpt, Height};
 
 use super::{RehearsalError, Rehearsed};
 use crate::Backup;
-use crate::ledger::blocks_for_segment;
+use crate::ledger::{blocks_for_segment, fork_off, own_hash};
 use crate::segment_position::{own_ranges, saved_progress};
 
 /// The progress is saved after this many segments. A cloud may allow only so many requests a day.
@@ -119,47 +119,91 @@ pub(super) async fn entries(store: &BackupStore, rehearsed: &mut Rehearsed) -> R
     Ok(())
 }
 
-/// Repairs the segments that lead to this device's tip, as far as they were stored. Returns false if it has stopped
-/// after about `files_max` files.
+/// Repairs the segments that lead to this device's tip, as far as they were stored. Returns the height of the first
+/// block that a restore would not find, or `None` if it has stopped after about `files_max` files. The next call
+/// continues where this one has ended.
 pub(super) async fn segments(
     backup: &Backup,
     store: &BackupStore,
     files_max: u64,
     rehearsed: &mut Rehearsed,
-) -> Result<bool> {
+) -> Result<Option<Height>> {
     let ranges = own_ranges(backup, store);
-    let saved = backup
-        .connection()
-        .knowledge
-        .of(&store.to_string())
-        .rehearsed_to;
+    let knowledge = &backup.connection().knowledge;
+    let name = store.to_string();
+    let stored = Stored::find(backup, store, &ranges).await?;
+    let saved = knowledge.of(&name).rehearsed_to;
     let saved_in = |range: &BranchRange| saved.as_ref().filter(|(name, ..)| *name == range.name());
     let first = ranges.iter().position(|range| saved_in(range).is_some());
     for range in &ranges[first.unwrap_or(0)..] {
         let start = saved_in(range).map_or((0, range.from), |&(_, number, next)| (number, next));
-        if !repair_range(backup, store, range, start, files_max, rehearsed).await? {
-            return Ok(false);
+        let repaired = repair_range(backup, (store, stored), range, start, files_max, rehearsed);
+        let Some((number, next)) = repaired.await? else {
+            return Ok(None);
+        };
+        if range.to.is_none_or(|to| next <= to) {
+            let position = (range.name(), number, next);
+            knowledge.update(&name, |known| known.rehearsed_to = Some(position))?;
+            return Ok(Some(next));
         }
+        knowledge.update(&name, |known| known.set_segments(range, number))?;
     }
-    Ok(true)
+    Ok(Some(0))
+}
+
+/// How far this device has stored its chain in the backup. Below that, a missing segment is lost, even if no later
+/// segment shows it.
+#[derive(Clone, Copy)]
+struct Stored {
+    range: BranchRange,
+    /// The number of the last segment of that range.
+    last_segment: u64,
+    /// The height after that segment.
+    end: Height,
+}
+
+impl Stored {
+    /// `None` if nothing was stored yet, and if the last segment is gone, because `ledger` then writes the end again.
+    async fn find(
+        backup: &Backup,
+        store: &BackupStore,
+        ranges: &[BranchRange],
+    ) -> Result<Option<Self>> {
+        for &range in ranges {
+            if let Some(saved) = saved_progress(backup, store, &range)
+                && exists(store, &range, saved.last_segment).await?
+            {
+                return Ok(Some(Self {
+                    range,
+                    last_segment: saved.last_segment,
+                    end: saved.next,
+                }));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Whether the segment `number` of `range` was stored, which has to contain the block `next`.
+    fn includes(&self, range: &BranchRange, number: u64, next: Height) -> bool {
+        next < self.end || self.range == *range && number <= self.last_segment
+    }
 }
 
 /// Repairs the segments of one range, from the number `first` on. That segment must contain the block `next`. Returns
-/// false if it has stopped after about `files_max` files.
+/// the number and the block at which a restore would leave the range, or `None` if it has stopped after about
+/// `files_max` files.
 async fn repair_range(
     backup: &Backup,
-    store: &BackupStore,
+    (store, stored): (&BackupStore, Option<Stored>),
     range: &BranchRange,
     (first, mut next): (u64, Height),
     files_max: u64,
     rehearsed: &mut Rehearsed,
-) -> Result<bool> {
+) -> Result<Option<(u64, Height)>> {
     let folder = range.folder();
     let household = backup.node().status().household_id;
-    for number in first.. {
-        if range.to.is_some_and(|to| next > to) {
-            break;
-        }
+    let mut number = first;
+    while range.to.is_none_or(|to| next <= to) {
         if number > first && number % SAVE_EVERY == 0 {
             let knowledge = &backup.connection().knowledge;
             let position = (range.name(), number, next);
@@ -167,12 +211,13 @@ async fn repair_range(
                 known.rehearsed_to = Some(position);
             })?;
             if rehearsed.files >= files_max {
-                return Ok(false);
+                return Ok(None);
             }
         }
         let copies = Copies::read(store, LedgerFile::Segment(folder.as_deref(), number)).await?;
         let mut intact = Vec::new();
         let mut is_ahead = false;
+        let mut is_own = false;
         for bytes in copies.contents() {
             let excerpt = decode(store, number, bytes.clone())?;
             let excerpt = excerpt.filter(|excerpt| excerpt.household() == household);
@@ -181,12 +226,15 @@ async fn repair_range(
                 .as_ref()
                 .is_some_and(|excerpt| excerpt.end() > known_end);
             // A copy that starts after the block `next` is the content of another segment.
-            let fits = |excerpt: &Excerpt| first_height(excerpt) <= next;
-            intact.extend(
-                excerpt
-                    .filter(fits)
-                    .map(|excerpt| (excerpt.end(), bytes.clone())),
-            );
+            if let Some(excerpt) = excerpt.filter(|excerpt| first_height(excerpt) <= next) {
+                is_own |= has_own_blocks(backup, &excerpt, known_end)?;
+                intact.push((excerpt.end(), bytes.clone()));
+            }
+        }
+        // The file is a part of another history, which must stay.
+        if !intact.is_empty() && !is_own {
+            fork_off(backup, store, range).await?;
+            break;
         }
         let good = match intact.iter().max_by_key(|(end, _)| *end) {
             Some(good) => Some(good.clone()),
@@ -195,15 +243,25 @@ async fn repair_range(
             None => {
                 copies.ensure_read()?;
                 let is_missing = copies.first.is_empty() && copies.spare.is_none();
-                rebuild_segment(backup, store, range, (number, next), is_missing).await?
+                let stored = stored.filter(|stored| stored.includes(range, number, next));
+                rebuild_segment(backup, (store, stored), range, (number, next), is_missing).await?
             }
         };
         let Some((end, good)) = good else { break };
         let is_intact = |bytes: &Bytes| intact.iter().any(|(_, copy)| copy == bytes);
         copies.repair(store, good, is_intact, rehearsed).await?;
-        next = next.max(end);
+        (number, next) = (number + 1, next.max(end));
     }
-    Ok(true)
+    Ok(Some((number, next)))
+}
+
+/// Whether the blocks of a segment below the height `end` are those of this device's chain. Each block has the hash of
+/// the one before, so only the last is compared.
+fn has_own_blocks(backup: &Backup, excerpt: &Excerpt, end: Height) -> Result<bool> {
+    let Some(last) = excerpt.blocks().iter().rfind(|block| block.height() < end) else {
+        return Ok(true);
+    };
+    Ok(own_hash(backup, last.height())?.is_none_or(|own| own == last.hash()))
 }
 
 /// The height of the first block in a segment.
@@ -213,9 +271,10 @@ fn first_height(excerpt: &Excerpt) -> Height {
 
 /// Builds the segment `number` from the local chain, with the blocks from `next` up to the next intact segment. Returns
 /// the height after it, and its bytes. `None` at the end of the branch, and if this device lacks these blocks.
+/// `stored` is `None` unless this device has stored the segment before.
 async fn rebuild_segment(
     backup: &Backup,
-    store: &BackupStore,
+    (store, stored): (&BackupStore, Option<Stored>),
     range: &BranchRange,
     (number, next): (u64, Height),
     is_missing: bool,
@@ -230,9 +289,12 @@ async fn rebuild_segment(
             .unwrap_or_default();
         (later, end) = (found, excerpts.iter().map(first_height).min());
     }
-    // A missing segment without a successor is simply the end of the branch.
     if is_missing && later == number {
-        return Ok(None);
+        // A segment that was never stored and has no successor is simply the end of the branch.
+        let Some(stored) = stored else {
+            return Ok(None);
+        };
+        end = Some(stored.end);
     }
     // If several segments in a row are bad, nothing says where each of them ended. So the first one may take all their
     // blocks. The others then repeat the last block, so that no segment number is missing.
