@@ -1,6 +1,7 @@
 //! A file that has gone bad is reported, and its photo keeps the good original.
 
 use harness::pictures::{Shot, encrypted};
+use harness::scenes::{self, Outcome};
 
 use super::*;
 
@@ -218,4 +219,71 @@ fn without_a_running_device_no_good_file_is_promised_and_a_finished_file_leaves_
     let report = import(&shot.turned().png()[..4000]);
     assert_eq!([&report["good"], &report["lost"]], [0, 1]);
     assert!(import(&shot.turned().png()).is_null());
+}
+
+/// A JPEG after each thing that a copy or a disk can do to a block of its picture data.
+fn with_wrong_block(good: &[u8], other: &[u8]) -> [(&'static str, Vec<u8>); 5] {
+    const BLOCK: usize = 4096;
+    let (before, after) = good.split_at(good.len() * 2 / 3);
+    let foreign = &other[other.len() / 2..][..BLOCK];
+    [
+        ("repeated", [before, &after[..BLOCK], after].concat()),
+        ("missing", [before, &after[BLOCK..]].concat()),
+        ("zeroed", [before, &[0; BLOCK], &after[BLOCK..]].concat()),
+        ("inserted zeros", [before, &[0; BLOCK], after].concat()),
+        ("foreign", [before, foreign, after].concat()),
+    ]
+}
+
+fn jpeg(scene: u64) -> Vec<u8> {
+    scenes::shot(scene, 0, Outcome::Good, "2019:07:12 10:00:00")
+}
+
+#[test]
+fn a_jpeg_with_a_wrong_block_is_damage_although_it_decodes() {
+    let good = jpeg(1);
+    let family = Family::new(Way::SecondImport, |_, folder| {
+        put(&folder.join("a.jpg"), &good);
+    });
+    for (fault, bad) in with_wrong_block(&good, &jpeg(2)) {
+        family.write("a.jpg", &bad);
+        assert_eq!(family.damage()["files"], 1, "{fault}");
+        assert!(family.export(&["jpg"]) == [good.clone()], "{fault}");
+        family.write("a.jpg", &good);
+        assert!(family.damage().is_null(), "{fault}");
+    }
+}
+
+#[test]
+fn real_photos_with_padding_are_intact_and_those_with_a_repeated_block_are_not() {
+    let Some(folder) = harness::tools::real_photos() else {
+        return;
+    };
+    let home = Household::found();
+    let mut prng = Prng::new(1);
+    let garbage = Vec::from_iter((0..700).map(|_| prng.below(255).to_le_bytes()[0]));
+    let mut expected = Vec::new();
+    for name in ["IMG_1054.JPG", "pool.jpg", "skagen.jpg", "snow.jpg"] {
+        let good = fs::read(folder.join(name)).unwrap();
+        let (data, end) = good.split_at(good.len() - 2);
+        assert_eq!(end, b"\xff\xd9");
+        let [(_, repeated), ..] = with_wrong_block(&good, &good);
+        for (form, bytes, is_damaged) in [
+            ("zeros", [data, &[0; 4096], end].concat(), false),
+            ("garbage", [data, &garbage, end].concat(), false),
+            ("repeated", repeated, true),
+        ] {
+            put(&home.folder(&format!("Photos/{form}/{name}")), &bytes);
+            expected.push((format!("{form}/{name}"), id_of(&bytes), is_damaged));
+        }
+    }
+    home.json([Path::new("import"), &home.folder("Photos")]);
+    for (path, id, is_damaged) in expected {
+        let record = home.json(["show", &id]).to_string();
+        assert_eq!(
+            record.contains("JPEG data is damaged"),
+            is_damaged,
+            "{path}"
+        );
+    }
 }

@@ -28,7 +28,7 @@ pub fn segments(bytes: &[u8]) -> impl Iterator<Item = (u8, &[u8])> {
 }
 
 /// Everything after the marker of the first scan.
-pub(crate) fn scans(bytes: &[u8]) -> Option<&[u8]> {
+pub fn scans(bytes: &[u8]) -> Option<&[u8]> {
     let mut rest = bytes.strip_prefix(b"\xff\xd8")?;
     for (_, body) in segments(bytes) {
         rest = &at_marker(rest)[4 + body.len()..];

@@ -1,6 +1,8 @@
 //! Decodes JPEG with libjpeg-turbo, which scales during decoding: a 12-megapixel photo is never in memory at full
 //! size.
 
+mod scan;
+
 use std::borrow::Cow;
 
 use kinfolio_common::limits::{BASELINE_PIXELS_MAX, PROGRESSIVE_PIXELS_MAX};
@@ -37,8 +39,13 @@ pub(super) fn decode<'a>(bytes: &[u8], budget: &'a Budget) -> Result<Pixels<'a>,
     match decompressor.read_header(bytes) {
         Ok(header) => scaled(decompressor, header, bytes, Some(budget)),
         // This interface does not support all kinds of subsampling; the slower decoder does.
-        Err(Error::BadSubsamp(_)) => super::still::decode(bytes, Format::Jpeg, budget),
-        Err(error) if is_about_stray_bytes(&error) => match without_stray_bytes(bytes) {
+        Err(Error::BadSubsamp(_)) => {
+            let mut pixels = super::still::decode(bytes, Format::Jpeg, budget)?;
+            // That decoder passes over damage without a word.
+            pixels.fault = (scan::is_damaged(bytes) == Some(true)).then(displaced_data);
+            Ok(pixels)
+        }
+        Err(error) if StrayBytes::of(&error).is_some() => match without_stray_bytes(bytes) {
             Cow::Owned(clean) => decode(&clean, budget),
             Cow::Borrowed(_) => Err(unreadable(error)),
         },
@@ -99,7 +106,7 @@ fn scaled<'a>(
     let (mut data, fault) = if is_reduced && is_planar {
         let mut image = planes::filled((width, height), header.subsamp, UNDECODED);
         let result = decompressor.decompress_to_yuv(bytes, image.as_deref_mut());
-        let fault = fault(result, &image.pixels)?;
+        let fault = fault(result, bytes, &image.pixels)?;
         decoded = fitted(decoded.0, decoded.1, LARGE_PX);
         (planes::to_rgb(&image, decoded)?, fault)
     } else {
@@ -112,7 +119,7 @@ fn scaled<'a>(
             format,
         };
         let result = decompressor.decompress(bytes, output);
-        let fault = fault(result, &data)?;
+        let fault = fault(result, bytes, &data)?;
         (data, fault)
     };
     let app = Segments::read(bytes);
@@ -129,22 +136,57 @@ fn scaled<'a>(
     })
 }
 
-/// The warning if only a part was decoded into `data`; an error if nothing was.
-fn fault(result: Result<(), Error>, data: &[u8]) -> Result<Option<Reason>, Reason> {
-    match result {
-        Ok(()) => Ok(None),
-        Err(error) if is_about_stray_bytes(&error) => Ok(None),
-        Err(error) if data.iter().all(|value| *value == UNDECODED) => Err(unreadable(error)),
-        Err(error) => Ok(Some(messages::JPEG_CUT.with("error", brief(error)))),
+/// The warning if only a part of `jpeg` was decoded into `data`; an error if nothing was.
+fn fault(result: Result<(), Error>, jpeg: &[u8], data: &[u8]) -> Result<Option<Reason>, Reason> {
+    let Err(error) = result else {
+        return Ok(None);
+    };
+    if let Some(stray) = StrayBytes::of(&error) {
+        return Ok(stray.show_damage(jpeg).then(displaced_data));
     }
+    if data.iter().all(|value| *value == UNDECODED) {
+        return Err(unreadable(error));
+    }
+    Ok(Some(messages::JPEG_CUT.with("error", brief(error))))
+}
+
+fn displaced_data() -> Reason {
+    messages::JPEG_CUT.with("error", "a part is repeated, missing or overwritten")
 }
 
 fn unreadable(error: Error) -> Reason {
     messages::JPEG_DAMAGED.with("error", brief(error))
 }
 
-fn is_about_stray_bytes(error: &Error) -> bool {
-    matches!(error, Error::TurboJpegError(message) if message.contains("extraneous bytes"))
+/// libjpeg's warning about bytes that it had no use for. It reports only the first warning of a file.
+struct StrayBytes {
+    count: usize,
+    are_at_end: bool,
+}
+
+impl StrayBytes {
+    /// Reads a text such as "Corrupt JPEG data: 7 extraneous bytes before marker 0xd9".
+    fn of(error: &Error) -> Option<Self> {
+        let Error::TurboJpegError(message) = error else {
+            return None;
+        };
+        let (before, marker) = message.split_once(" extraneous bytes before marker ")?;
+        Some(Self {
+            count: before.rsplit(' ').next()?.parse().ok()?,
+            are_at_end: marker.starts_with("0xd9"),
+        })
+    }
+
+    /// Whether the picture is damaged. Otherwise the bytes are a camera's padding.
+    fn show_damage(&self, jpeg: &[u8]) -> bool {
+        let are_few = self.count < scan::LEFTOVER_BYTES_MIN;
+        // A few bytes further up are harmless too, but their warning may have hidden another one.
+        if are_few && self.are_at_end {
+            return false;
+        }
+        // Files with several scans come from programs, and these leave nothing but padding.
+        scan::is_damaged(jpeg).unwrap_or_else(|| !are_few && !scan::has_padding(jpeg, self.count))
+    }
 }
 
 /// The dimensions of a JPEG that this decoder can scale; `None` for others.
