@@ -2,6 +2,7 @@
 
 mod damage;
 mod edited;
+mod scans;
 mod two_sidecars;
 
 use std::fs;

@@ -37,9 +37,7 @@ use std::collections::HashSet;
 use std::path::Path;
 use std::time::UNIX_EPOCH;
 
-use kinfolio_catalog::{
-    Contents, FileHash, Framing, HistoryEvent, Metadata, PhotoFile, PictureEdit, View,
-};
+use kinfolio_catalog::{Contents, FileHash, Framing, HistoryEvent, Metadata, PhotoFile, View};
 use kinfolio_common::platform;
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::file_names;
@@ -119,7 +117,7 @@ impl EarlierFile {
         Self::compare(ingest, view, photo, (now, path), || None)
     }
 
-    /// Asks `core/replacement.rs` for the relation, and corrects it in two cases that depend on the path or the trash.
+    /// Asks `core/replacement.rs` for the relation, and corrects it in a case that depends on the path.
     fn compare(
         ingest: &Ingest,
         view: &View,
@@ -144,15 +142,6 @@ impl EarlierFile {
             {
                 Relation::Version
             }
-            // Scans of two filled-in forms look like one picture with a retouch. If the new scan joined a trashed
-            // photo, emptying the trash would delete it.
-            Relation::Edited(PictureEdit::INVISIBLE)
-                if photo.trashed
-                    && recorded_ms(now.content.metadata).is_none()
-                    && is_retouch(was, now.content) =>
-            {
-                Relation::Unclear
-            }
             relation => relation,
         };
         Ok(Self {
@@ -175,11 +164,6 @@ impl EarlierFile {
     pub(crate) fn is_same_shot(&self) -> bool {
         matches!(self.relation, Relation::Version | Relation::Edited(_))
     }
-}
-
-/// Whether the picture data differs although the width is the same.
-fn is_retouch(was: Content<'_>, now: Content<'_>) -> bool {
-    was.has_picture_data_of(now) == Some(false) && was.metadata.width == now.metadata.width
 }
 
 /// Whether a `file` with the picture of `photo` is certain to be the same shot. Different shots can be equally black,

@@ -6,7 +6,7 @@
 
 use kinfolio_catalog::{FileHash, Frame, PictureEdit, View};
 use kinfolio_core::Core;
-use kinfolio_core::replacement::{Content, Relation, relation};
+use kinfolio_core::replacement::{Content, Relation, is_worth_asking, relation};
 use kinfolio_core::stores::in_place::Trace;
 use kinfolio_stores::Agreement;
 
@@ -94,6 +94,7 @@ pub(crate) fn judge(
                 .edit_to(Frame::of(later_file.metadata.picture())),
         ),
         Relation::Edited(edit) => Some(edit),
+        Relation::Unclear if !is_worth_asking(contents[0], contents[1], aligned.flatten()) => None,
         // An import does not join such a pair by itself, but here a person decides.
         Relation::Unclear => {
             let found = aligned

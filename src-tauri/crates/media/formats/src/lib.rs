@@ -16,6 +16,7 @@ pub mod gpx;
 pub mod hash;
 pub mod ignored_paths;
 mod iptc;
+pub mod makers;
 pub mod messages;
 pub mod names;
 pub mod picasa;

@@ -2,13 +2,14 @@
 //!
 //! Pictures are compared by the differences between neighbouring cells of a grid, which other tones hardly change. A
 //! coarse grid is tried at every place, size and orientation, and the best places are improved on finer grids. Small
-//! blocks of the finest grid then have to agree one by one.
+//! blocks of the finest grid then have to agree one by one. Last, `spots` looks for a difference as small as a digit.
 //!
 //! An edit shows nothing that its original lacks. The next shot of a series does, because the camera has moved a
 //! little.
 
 mod grid;
 mod search;
+mod spots;
 
 use kinfolio_metadata::Framing;
 
@@ -36,6 +37,16 @@ const SAME_TONES: f32 = 3.0;
 /// The edge of the largest blocks of a JPEG file.
 const JPEG_BLOCK_PIXELS: usize = 16;
 
+/// By how many pixels a pose can be wrong if the picture is whole, and if its place had to be searched for.
+const REACH_OF_WHOLE: f32 = 0.5;
+const REACH_OF_SEARCHED: f32 = 1.25;
+
+/// On a page, this share of the cells have the level of the paper, give or take `PAPER_LEVELS`. Paper has at least the
+/// level `PAPER_MIN`.
+const PAPER_SHARE: f32 = 0.45;
+const PAPER_LEVELS: f32 = 15.0;
+const PAPER_MIN: f32 = 150.0;
+
 /// How much two pictures have in common.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Agreement {
@@ -43,8 +54,12 @@ pub enum Agreement {
     Different,
     /// Many details agree, as after a large retouch. So they do in two shots from a tripod.
     Similar,
-    /// Nearly all details agree.
+    /// Nearly all details agree, as after a small retouch. So they do in two filled-in copies of a form.
     Same,
+    /// No spot differs clearly. A faint pencil mark still may.
+    Exact,
+    /// The previews are equal byte for byte.
+    Identical,
 }
 
 /// The result of [`align`].
@@ -56,6 +71,8 @@ pub struct Alignment {
     pub framing: Framing,
     /// Whether it is as bright as that.
     pub has_same_tones: bool,
+    /// Whether the pictures are mostly one pale tone, as a page is.
+    pub is_paper: bool,
 }
 
 /// Compares two previews. `None` if one cannot be decoded, or if they have too few details to tell.
@@ -64,25 +81,47 @@ pub fn align(earlier: &[u8], later: &[u8]) -> Option<Alignment> {
         let (rgb, size) = crate::preview::decode_rgb(jpeg)?;
         Some(Grey::new(&rgb, size))
     };
-    align_grey(&grey(earlier)?, &grey(later)?)
+    let mut found = align_grey(&grey(earlier)?, &grey(later)?)?;
+    if earlier == later {
+        found.agreement = Agreement::Identical;
+    }
+    Some(found)
 }
 
 fn align_grey(earlier: &Grey, later: &Grey) -> Option<Alignment> {
-    let is_same = |found: &Alignment| found.agreement == Agreement::Same;
-    let uncropped = judge(earlier, later, search::whole(earlier, later));
-    if uncropped.as_ref().is_some_and(is_same) {
+    let agreement = |found: &Option<Alignment>| found.map(|found| found.agreement);
+    let uncropped = judge(
+        earlier,
+        later,
+        search::whole(earlier, later),
+        REACH_OF_WHOLE,
+    );
+    if agreement(&uncropped) == Some(Agreement::Exact) {
         return uncropped;
     }
-    let cropped = judge(earlier, later, search::part(earlier, later));
-    if cropped.as_ref().is_some_and(is_same) {
-        return cropped;
+    let cropped = judge(
+        earlier,
+        later,
+        search::part(earlier, later),
+        REACH_OF_SEARCHED,
+    );
+    // Of equally good results, this is the last one.
+    let best = [cropped, uncropped].into_iter().max_by_key(agreement)?;
+    if agreement(&best) >= Some(Agreement::Same) {
+        return best;
     }
     let turned = turned_by_blocks(earlier, later);
     if turned.is_some() {
         return turned;
     }
     // A phone's gallery can take a crop back.
-    let widened = judge(later, earlier, search::part(later, earlier)).map(|found| Alignment {
+    let widened = judge(
+        later,
+        earlier,
+        search::part(later, earlier),
+        REACH_OF_SEARCHED,
+    )
+    .map(|found| Alignment {
         framing: found.framing.inverse(),
         ..found
     });
@@ -102,7 +141,8 @@ fn turned_by_blocks(earlier: &Grey, later: &Grey) -> Option<Alignment> {
     }
     let inner = later.without_border(JPEG_BLOCK_PIXELS)?;
     let pose = search::turned_and_moved(earlier, &inner, JPEG_BLOCK_PIXELS);
-    let found = judge(earlier, &inner, pose).filter(|found| found.agreement == Agreement::Same)?;
+    let found = judge(earlier, &inner, pose, REACH_OF_SEARCHED)
+        .filter(|found| found.agreement >= Agreement::Same)?;
     Some(Alignment {
         framing: pose.turn,
         ..found
@@ -118,8 +158,18 @@ fn has_details(picture: &Grey) -> bool {
         >= BLOCKS_MIN
 }
 
-/// How well `part` agrees with what `whole` has at a pose.
-fn judge(whole: &Grey, part: &Grey, pose: Pose) -> Option<Alignment> {
+fn is_paper(grid: Grid) -> bool {
+    let mut levels = grid.values;
+    let middle = levels.len() / 2;
+    let usual = *levels.select_nth_unstable_by(middle, f32::total_cmp).1;
+    let blank = levels
+        .iter()
+        .filter(|level| (**level - usual).abs() <= PAPER_LEVELS);
+    usual >= PAPER_MIN && blank.count() as f32 >= PAPER_SHARE * levels.len() as f32
+}
+
+/// How well `part` agrees with what `whole` has at a pose, which may be wrong by `reach` pixels.
+fn judge(whole: &Grey, part: &Grey, pose: Pose, reach: f32) -> Option<Alignment> {
     // Cells of one pixel would compare how the previews were compressed.
     let pixels = part.longest() * pose.scale.min(1.0);
     let own: Grid = part.grid(FINE_CELLS.min((pixels / 2.0).max(pixels.min(32.0))));
@@ -137,15 +187,20 @@ fn judge(whole: &Grey, part: &Grey, pose: Pose) -> Option<Alignment> {
         let agreeing = correlations.iter().filter(|one| **one >= correlation);
         agreeing.count() as f32 >= share * correlations.len() as f32
     };
+    let has_same_tones = own.mean_difference(&other) <= SAME_TONES;
     let agreement = match pose.is_inside(whole, part) {
-        true if agrees(SAME) => Agreement::Same,
+        true if agrees(SAME) && spots::differ(whole, part, pose, reach, has_same_tones) => {
+            Agreement::Same
+        }
+        true if agrees(SAME) => Agreement::Exact,
         true if agrees(SIMILAR) => Agreement::Similar,
         _ => Agreement::Different,
     };
     Some(Alignment {
         agreement,
         framing: pose.framing(whole, part),
-        has_same_tones: own.mean_difference(&other) <= SAME_TONES,
+        has_same_tones,
+        is_paper: is_paper(own),
     })
 }
 

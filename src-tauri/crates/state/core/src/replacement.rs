@@ -10,8 +10,9 @@
 //! two. The function reads no files itself.
 
 use kinfolio_catalog::{
-    Contents, Kind, Metadata, Picture, PictureEdit, Precision, TakenSource, WallTime,
+    Contents, Framing, Kind, Metadata, Picture, PictureEdit, Precision, TakenSource, WallTime,
 };
+use kinfolio_formats::makers::is_from_scanner;
 use kinfolio_formats::messages::{is_cut, is_damage, is_unsupported};
 use kinfolio_stores::{Agreement, Alignment};
 
@@ -23,6 +24,12 @@ const SERIES_MS: u64 = 10 * 60_000;
 
 /// Encrypting a file adds at most this many bytes.
 pub const ENCRYPTION_BYTES_MAX: u64 = 4096;
+
+/// Disks and programs that copy move data in multiples of this many bytes.
+const BLOCK_BYTES: u64 = 512;
+
+/// The decoders of these formats notice any block that is repeated, missing or overwritten.
+const CHECKED_FORMATS: [&str; 2] = ["image/jpeg", "image/png"];
 
 /// The earlier or the new content of a path.
 #[derive(Clone, Copy)]
@@ -45,7 +52,7 @@ pub enum Relation {
     Version,
     /// It is the same shot with other picture data.
     Edited(PictureEdit),
-    /// It may be the same shot. It becomes another photo, and Tidy up proposes to join them.
+    /// It may be the same shot. It becomes another photo, and Tidy up may propose to join them.
     Unclear,
     /// It is another shot, as on a card that was used again.
     Other,
@@ -104,6 +111,10 @@ pub fn relation(
     if has_lost_its_end(was, now) {
         return Relation::Unclear;
     }
+    // The preview of a video or raw file shows too little of its data to tell an edit from damage.
+    if was.metadata.kind != Kind::Photo && has_unexplained_data(was, now) {
+        return Relation::Unclear;
+    }
     if is_video {
         // A video's preview is only one frame, which is too little to compare. So the capture time decides.
         return match shots {
@@ -130,6 +141,20 @@ fn relation_of_pictures(
         framing: edit.map(|found| found.framing),
         has_same_tones: edit.is_some_and(|found| found.has_same_tones),
     });
+    let agreement = found.map(|found| found.agreement);
+    // A block of zeros in an uncompressed TIFF looks like a retouch.
+    if agreement.is_some_and(|found| found < Agreement::Exact) && has_unexplained_data(was, now) {
+        return Relation::Unclear;
+    }
+    if may_be_scan(was, now, found) {
+        return match (shots, agreement) {
+            (Shots::OtherTime, _) if agreement < Some(Agreement::Same) => Relation::Other,
+            (Shots::OtherTime, _) => Relation::Unclear,
+            _ if found.is_some_and(|found| is_same_sheet(was, now, found)) => edited,
+            (Shots::Unknown, Some(Agreement::Different)) => Relation::Other,
+            _ => Relation::Unclear,
+        };
+    }
     let shape = |content: Content<'_>| {
         (
             content.metadata.width,
@@ -140,9 +165,10 @@ fn relation_of_pictures(
     // The shots of a burst all have the same size and orientation, so another shape means an edit. That catches a small
     // crop, which the comparison does not find in the earlier picture.
     let is_reshaped = shape(was) != shape(now) && !was.metadata.camera_model.is_empty();
-    let is_cropped_or_turned =
+    let is_reframed =
         edit.is_some_and(|found| !found.framing.is_whole() || found.framing.turns() != 0);
-    match (shots, found.map(|found| found.agreement)) {
+    // A camera's photo may be retouched, so its spots need not agree.
+    match (shots, agreement.map(|found| found.min(Agreement::Same))) {
         // A burst has several shots in one second, and older cameras record no fractions of it.
         (Shots::Same, Some(Agreement::Different)) if !is_reshaped => Relation::Unclear,
         (Shots::Same, None) if was.metadata.looks_exactly_like(now.metadata) => {
@@ -152,12 +178,42 @@ fn relation_of_pictures(
         | (Shots::SameTime, Some(Agreement::Same | Agreement::Similar))
         | (Shots::Unknown, Some(Agreement::Same)) => edited,
         // A crop or a turn shows that the picture was edited, so the other time is a corrected one.
-        (Shots::OtherTime, Some(Agreement::Same)) if is_cropped_or_turned => edited,
+        (Shots::OtherTime, Some(Agreement::Same)) if is_reframed => edited,
         (Shots::OtherTime, Some(Agreement::Same))
         | (Shots::SameTime, _)
         | (Shots::Unknown, Some(Agreement::Similar) | None) => Relation::Unclear,
         _ => Relation::Other,
     }
+}
+
+/// Whether a person should be asked about a pair whose relation is [`Relation::Unclear`]. Two pages are never worth
+/// that: one form looks like the next in a thumbnail, and joining them would put one out of sight.
+pub fn is_worth_asking(was: Content<'_>, now: Content<'_>, found: Option<Alignment>) -> bool {
+    was.metadata.kind != Kind::Photo
+        || !may_be_scan(was, now, found)
+        || found.is_some_and(|found| found.agreement >= Agreement::Same && !found.is_paper)
+}
+
+/// Whether the metadata of the earlier file fails to identify a camera's shot, so that only the pictures can tell. A
+/// scanner saves each sheet as `Scan.jpg`, with no time, a fixed time, or the time of the scan.
+fn may_be_scan(was: Content<'_>, now: Content<'_>, found: Option<Alignment>) -> bool {
+    let is_unnamed = was.metadata.camera_model.is_empty() && shots(was, now) != Shots::Same;
+    let is_paper = found.is_some_and(|found| found.is_paper);
+    let has_exposure = was.metadata.exposure.exposure_time_s.is_some();
+    was.time().is_none()
+        || is_from_scanner(was.metadata)
+        || !has_exposure && (is_unnamed || is_paper)
+}
+
+/// Whether the pictures alone prove an edit: no spot differs, and a visible change explains why there is a new file.
+/// Without such a change, the likely reason is another sheet with a difference that is too faint to find. A scanner
+/// varies the size and brightness of a page a little by itself, so these explain nothing.
+fn is_same_sheet(was: Content<'_>, now: Content<'_>, found: Alignment) -> bool {
+    let (width, earlier_width) = (now.metadata.width, was.metadata.width);
+    let is_changed = found.framing != Framing::SAME
+        || width.abs_diff(earlier_width) > earlier_width / 10
+        || !found.has_same_tones && !found.is_paper;
+    found.agreement == Agreement::Identical || found.agreement == Agreement::Exact && is_changed
 }
 
 /// Whether the new content is the earlier file with damage.
@@ -186,6 +242,7 @@ fn is_damaged(was: Content<'_>, now: Content<'_>, trace: Trace, shots: Shots) ->
     let mut warnings = now.metadata.warnings.iter();
     // Raw files and videos of one camera can all have one length, so they need their capture time.
     is_like_rot && (shots == Shots::Same || was.metadata.kind == Kind::Photo)
+        || shots != Shots::Unknown && has_other_number_of_blocks(was, now)
         || is_broken
         || was.metadata.kind == Kind::Raw && has_lost_its_end(was, now)
         || warnings.any(|warning| is_cut(warning) || is_undecodable(warning))
@@ -199,13 +256,44 @@ fn has_wrong_bytes(was: Content<'_>, now: Content<'_>) -> bool {
         // No editor saves such a file with other data and nearly the same length, but ransomware does.
         Kind::Raw | Kind::Video => added.is_some_and(|bytes| bytes <= ENCRYPTION_BYTES_MAX),
         _ => {
-            added == Some(0)
-                && ["image/jpeg", "image/heic", "image/avif"].contains(&&*now.metadata.mime)
+            let compressed = ["image/jpeg", "image/heic", "image/avif", "image/webp"];
+            added == Some(0) && compressed.contains(&&*now.metadata.mime)
         }
     };
     has_earlier_length
         && was.has_picture_data_of(now) == Some(false)
         && (was.metadata.width, was.metadata.height) == (now.metadata.width, now.metadata.height)
+}
+
+/// Whether only the picture data has changed, and by a whole number of blocks, as after a copy that was resumed at the
+/// wrong place.
+fn has_other_number_of_blocks(was: Content<'_>, now: Content<'_>) -> bool {
+    let difference = was.size.abs_diff(now.size);
+    difference > 0
+        && difference.is_multiple_of(BLOCK_BYTES)
+        && was.has_picture_data_of(now) == Some(false)
+        && has_only_other_data(was, now)
+}
+
+/// Whether the data has changed a little, and nothing says that a program has saved the file. Without a hash of the
+/// picture data, a tag that Kinfolio does not read may be the reason, unless the change is a whole number of blocks.
+fn has_unexplained_data(was: Content<'_>, now: Content<'_>) -> bool {
+    let difference = was.size.abs_diff(now.size);
+    let is_like_damage = match was.has_picture_data_of(now) {
+        Some(is_same) => !is_same && difference <= was.size / 10,
+        None => difference.is_multiple_of(BLOCK_BYTES),
+    };
+    is_like_damage && was.time().is_some() && has_only_other_data(was, now)
+}
+
+/// Whether two files have the same metadata, in a format whose decoder may not notice damage.
+fn has_only_other_data(was: Content<'_>, now: Content<'_>) -> bool {
+    let extent = |file: &Metadata| (file.width, file.height, file.duration_ms);
+    was.metadata.mime == now.metadata.mime
+        && !CHECKED_FORMATS.contains(&&*now.metadata.mime)
+        && extent(was.metadata) == extent(now.metadata)
+        && was.metadata.exif == now.metadata.exif
+        && was.contents.map(|all| &all.values) == now.contents.map(|all| &all.values)
 }
 
 /// Whether a file seems to be cut off: it has the same preview, but is more than a tenth shorter. This is only for

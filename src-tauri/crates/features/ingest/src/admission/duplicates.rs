@@ -179,7 +179,8 @@ impl DuplicateFinder {
         let pixels = |metadata: &Metadata| u64::from(metadata.width) * u64::from(metadata.height);
         candidates.retain(|photo| photo.purged && same_picture::has_all_of(photo, &file.metadata));
         for photo in candidates {
-            let looks_the_same = photo.metadata.looks_exactly_like(&file.metadata);
+            // Two filled-in forms look the same too, so looks count only where the picture data is unknown.
+            let looks_the_same = photo.metadata.has_picture_of(&file.metadata);
             // An earlier release has recorded no picture data, and may have drawn its preview differently.
             let is_old_record = photo.metadata.picture().is_none()
                 && photo.metadata.taken.at == file.metadata.taken.at

@@ -123,6 +123,18 @@ impl Grey {
         Grid { values, ..*like }
     }
 
+    /// The cell with this index in [`Grey::grid_at`], after it is moved by some pixels of the part.
+    pub(super) fn cell_moved(&self, like: &Grid, index: usize, pose: Pose, by: [f32; 2]) -> f32 {
+        let from_centre =
+            |at: usize, count: usize| (at as f32 + 0.5 - count as f32 / 2.0) * like.cell;
+        let step = pose.moved([
+            from_centre(index % like.columns, like.columns) + by[0],
+            from_centre(index / like.columns, like.rows) + by[1],
+        ]);
+        let centre = [0, 1].map(|axis| pose.centre[axis] + step[axis]);
+        self.mean(centre, like.cell * pose.scale)
+    }
+
     /// The mean of a square. One that sticks out is moved inside.
     fn mean(&self, centre: [f32; 2], edge: f32) -> f32 {
         let [(left, right), (top, bottom)] = [0, 1].map(|axis| {

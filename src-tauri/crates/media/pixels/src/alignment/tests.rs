@@ -29,7 +29,7 @@ fn compared(later: &[u8], size: (usize, usize)) -> Option<Alignment> {
 
 fn same(later: &[u8], size: (usize, usize)) -> Alignment {
     let found = compared(later, size).expect("both have details");
-    assert_eq!(found.agreement, Agreement::Same);
+    assert!(found.agreement >= Agreement::Same, "{found:?}");
     found
 }
 
@@ -105,6 +105,21 @@ fn another_scene_and_the_next_shot_of_a_series_are_different() {
     };
     let found = compared(&picture(1, SIZE, subject_has_moved), SIZE);
     assert_eq!(found.unwrap().agreement, Agreement::Similar);
+}
+
+#[test]
+fn one_small_stroke_is_a_difference_even_in_a_brightened_picture() {
+    for levels in [0, 30] {
+        let mut later = picture(1, SIZE, |x, y| (x, y));
+        later
+            .iter_mut()
+            .for_each(|value| *value = value.saturating_add(levels));
+        assert_eq!(same(&later, SIZE).agreement, Agreement::Exact);
+        for row in 100..110 {
+            later[(row * SIZE.0 + 200) * 3..][..9].fill(0);
+        }
+        assert_eq!(same(&later, SIZE).agreement, Agreement::Same);
+    }
 }
 
 #[test]

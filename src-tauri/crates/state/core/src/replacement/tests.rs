@@ -1,6 +1,6 @@
 //! Each row of the table about changed files.
 
-use kinfolio_catalog::{FileValues, Framing, PictureHash};
+use kinfolio_catalog::{FileValues, PictureHash};
 use kinfolio_formats::messages;
 
 use super::*;
@@ -41,6 +41,7 @@ fn verdict(now: &Metadata, size: u64, trace: Trace, agreement: Option<Agreement>
         agreement,
         framing: Framing::SAME,
         has_same_tones: true,
+        is_paper: false,
     });
     let was = shot(1, Some(TAKEN));
     match relation(
@@ -79,6 +80,35 @@ fn the_capture_time_says_how_well_the_pictures_have_to_agree() {
         let found =
             pictures.map(|agreement| verdict(&shot(2, taken), 90, Trace::Written, agreement));
         assert_eq!(found, expected, "{taken:?}");
+    }
+}
+
+#[test]
+fn a_scan_is_an_edit_only_if_no_spot_differs_and_the_edit_can_be_seen() {
+    let turned = Framing::of_orientation(3);
+    for (camera, taken) in [("", None), ("CanoScan", Some(TAKEN)), ("Acme", Some(TAKEN))] {
+        let [was, now] = [1, 2].map(|data| Metadata {
+            camera_model: camera.to_owned(),
+            ..shot(data, taken)
+        });
+        for (agreement, framing, is_edit) in [
+            (Agreement::Identical, Framing::SAME, true),
+            (Agreement::Exact, turned, true),
+            (Agreement::Exact, Framing::SAME, false),
+            (Agreement::Same, turned, false),
+        ] {
+            let found = Some(Alignment {
+                agreement,
+                framing,
+                has_same_tones: false,
+                is_paper: true,
+            });
+            let (was, now) = (Content::new(100, &was), Content::new(90, &now));
+            let relation = relation(was, now, Trace::Written, || found);
+            let is_joined = matches!(relation, Relation::Edited(_));
+            assert_eq!(is_joined, is_edit, "{camera} {found:?}");
+            assert!(!is_worth_asking(was, now, found));
+        }
     }
 }
 
@@ -182,6 +212,24 @@ fn the_length_of_a_file_tells_damage_only_where_an_edit_would_change_it() {
         Relation::Damage
     );
     assert_eq!(of(Kind::Video, "video/mp4", 60_000, true), EDITED);
+    for (kind, mime, size, has_hash, expected) in [
+        (Kind::Video, "video/mp4", 165_536, true, Relation::Damage),
+        (Kind::Video, "video/mp4", 105_000, true, Relation::Unclear),
+        (Kind::Photo, "image/heic", 104_096, true, Relation::Damage),
+        (Kind::Photo, "image/tiff", 99_488, true, Relation::Damage),
+        (Kind::Photo, "image/webp", 100_000, true, Relation::Damage),
+        (Kind::Photo, "image/jpeg", 104_096, true, EDITED),
+        (
+            Kind::Raw,
+            "image/x-fuji-raf",
+            100_000,
+            false,
+            Relation::Unclear,
+        ),
+        (Kind::Raw, "image/x-fuji-raf", 100_300, false, EDITED),
+    ] {
+        assert_eq!(of(kind, mime, size, has_hash), expected, "{mime} {size}");
+    }
     assert_eq!(
         of(Kind::Raw, "image/x-fuji-raf", 60_000, false),
         Relation::Damage
