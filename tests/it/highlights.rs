@@ -105,7 +105,7 @@ fn an_album_without_a_good_photo_can_still_be_played() {
 }
 
 #[test]
-fn the_card_for_stacks_trashes_further_shots_only_on_request_and_spares_favourites() {
+fn the_card_for_stacks_trashes_further_shots_and_spares_favourites() {
     let home = Household::found();
     let node = home.serve();
     let client = node.client();
@@ -127,7 +127,7 @@ fn the_card_for_stacks_trashes_further_shots_only_on_request_and_spares_favourit
     let stacked = rows("?stacks=true");
     assert!(stacked.iter().all(|row| row["burst"].is_string()));
     assert_eq!(stacked.iter().filter(|row| row["best"] == true).count(), 2);
-    assert!(!get(&client, "tidy").to_string().contains("\"stacks\""));
+    assert!(get(&client, "tidy").to_string().contains("\"stacks\""));
 
     let answer = json!({ "card": "stacks", "answer": "accept" });
     let _ = client.send("POST", "/api/v1/tidy", &answer).is(200);

@@ -2,6 +2,7 @@
 
 mod accuracy;
 mod families;
+mod originals;
 mod whereabouts;
 
 use std::path::Path;

@@ -59,6 +59,10 @@ fn most_proposals_for_a_generated_family_are_right_and_each_card_has_one_undo() 
             assert_eq!(proposals(&home, card), before);
             home.json(["tidy", card, "--accept"]);
         }
+        // Days without a name are accepted only once they are all that is left.
+        if card == "trips" {
+            home.json(["tidy", card, "--accept"]);
+        }
         assert!(
             proposals(&home, card)
                 .iter()

@@ -355,3 +355,27 @@ fn a_spot_with_many_photos_on_several_days_is_offered_until_it_has_a_name() {
     );
     assert_eq!(spots(), json!([]));
 }
+
+#[test]
+fn accepting_all_trips_leaves_a_busy_day_for_a_person_to_name() {
+    let home = with_trip();
+    let busy_day = (0..16).map(|n| {
+        let time = format!("2019-09-14T{:02}:00:00", 6 + n);
+        (format!("party{n}.jpg"), "iPhone 8", time, Some(HAMBURG))
+    });
+    let with_others = (0..20).map(|n| {
+        let time = format!("2019-10-{:02}T12:00:00", 1 + n);
+        (format!("autumn{n}.jpg"), "iPhone 8", time, Some(HAMBURG))
+    });
+    import(&home, &Vec::from_iter(with_others.chain(busy_day)));
+    let reasons = || {
+        Value::from_iter(
+            proposals(&home, "trips")
+                .iter()
+                .map(|one| one["reason"].clone()),
+        )
+    };
+    assert_eq!(reasons(), json!(["busy_day", "new_album"]));
+    home.json(["tidy", "trips", "--accept"]);
+    assert_eq!(reasons(), json!(["busy_day"]));
+}

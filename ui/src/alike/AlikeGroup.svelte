@@ -2,7 +2,7 @@
   import { SvelteSet } from 'svelte/reactivity';
   import { getConnection } from '../app/parts';
   import { messageOf } from '../backend/backend';
-  import type { Bulk, Card } from '../backend/types';
+  import type { Bulk } from '../backend/types';
   import { nearViewport } from '../design/near-viewport';
   import { t, texts } from '../i18n/i18n';
   import { placeholder } from '../timeline/placeholder';
@@ -29,7 +29,7 @@
   let limit = $state(STEP);
   const loaded = new SvelteSet<string>();
   let seen = $state(false);
-  /** The photos that the user has ticked. Until then, the best one and the favourites are. */
+  /** The photos that the user has ticked. Until then, those that the library proposes to keep are. */
   let ticked = $state.raw<readonly string[] | null>(null);
   let busy = $state(false);
   let fault = $state<string | null>(null);
@@ -37,9 +37,7 @@
   let comparing = $state<string | null>(null);
 
   const photos = $derived(group.photos);
-  const staying = $derived(
-    photos.filter((photo, at) => ticked?.includes(photo.id) ?? (at === 0 || isOwnFavourite(photo))),
-  );
+  const staying = $derived(photos.filter((photo) => (ticked ?? group.keep).includes(photo.id)));
   /** The photo that gets what people have recorded about the others. */
   const kept = $derived(staying[0]?.id);
   const merged = $derived(photos.filter((photo) => !staying.includes(photo)));
@@ -57,11 +55,6 @@
       for (const photo of wanted) alike.records.forgo(photo);
     };
   });
-
-  /** The copy of a favourite passes its heart on. A favourite from another second is a shot of its own. */
-  function isOwnFavourite({ favorite, taken_at }: Card): boolean {
-    return favorite && taken_at !== photos[0]?.taken_at;
-  }
 
   function tick(photo: string, stays: boolean, instead = photo) {
     const others = staying.map(({ id }) => id).filter((id) => id !== photo && id !== instead);

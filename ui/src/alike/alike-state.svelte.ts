@@ -13,6 +13,8 @@ const REFRESH_MS = 1500;
 export interface Group {
   key: string;
   photos: readonly Card[];
+  /** The ids of those that the library proposes to keep. */
+  keep: readonly string[];
 }
 
 export class AlikeState {
@@ -114,7 +116,7 @@ export class AlikeState {
     try {
       const page = await this.backend.alike(skip, limit);
       if (round !== this.round) return;
-      const groups = page.groups.map(({ photos }) => ({ key: keyOf(photos.map(({ id }) => id)), photos }));
+      const groups = page.groups.map((group) => ({ ...group, key: keyOf(group.photos.map(({ id }) => id)) }));
       const before = skip === 0 ? [] : this.all;
       const known = new Set(before.map(({ key }) => key));
       this.all = [...before, ...groups.filter(({ key }) => !known.has(key))];

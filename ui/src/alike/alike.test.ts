@@ -10,7 +10,7 @@ import { expectSent, onNext } from '../testing/requests';
 let app: App | undefined;
 
 /** Scripts groups of three photos, without the first `from` groups. The second photo of each is smaller. */
-function setGroups(backend: ScriptedBackend, from = 0): void {
+function setGroups(backend: ScriptedBackend, from = 0, kept = 1): void {
   const cards = backend.photos.map((photo, at) => ({
     ...photo,
     ...(at % 3 === 1 && { width: 2000, height: 1500 }),
@@ -19,6 +19,7 @@ function setGroups(backend: ScriptedBackend, from = 0): void {
   }));
   const all = Array.from({ length: cards.length / 3 }, (_, at) => ({
     photos: cards.slice(at * 3, at * 3 + 3),
+    keep: cards.slice(at * 3, at * 3 + kept).map(({ id }) => id),
   })).slice(from);
   backend.alike.mockImplementation(async (skip, limit) => ({
     total: all.length,
@@ -27,9 +28,9 @@ function setGroups(backend: ScriptedBackend, from = 0): void {
   backend.emitChange();
 }
 
-async function open(groupCount = 3): Promise<ScriptedBackend> {
+async function open(groupCount = 3, kept = 1): Promise<ScriptedBackend> {
   const backend = scriptedBackend({ photos: groupCount * 3 });
-  setGroups(backend);
+  setGroups(backend, 0, kept);
   app = new App(backend);
   app.browsing.show({ name: 'alike' });
   render(Root, { app });
@@ -69,6 +70,11 @@ describe('photos that look alike', () => {
     expect(pixels[1]?.dataset['standing']).toBe('differs');
     expect(group.queryByTestId('alike-rating')).toBeNull();
     expect(await faults()).toEqual([]);
+  });
+
+  it('are ticked as the library proposes', async () => {
+    await open(1, 2);
+    expect(plans(await first()).map(([, plan]) => plan)).toEqual(['keep', 'keep', 'trash']);
   });
 
   it('are merged by trashing all that are not ticked, with undo', async () => {

@@ -39,10 +39,7 @@
   });
 
   function answerAll(answer: TidyAnswer) {
-    // A busy day has only its date for a name, so it waits until somebody gives it one.
-    const named = card.proposals.filter(({ reason }) => reason !== 'busy_day').map(({ id }) => id);
-    const leavesSome = answer === 'accept' && named.length > 0 && named.length < card.proposals.length;
-    void tidy.answer({ card: name, answer, proposals: leavesSome ? named : [version] }).then(restoreFocus);
+    void tidy.answer({ card: name, answer, proposals: [version] }).then(restoreFocus);
   }
 </script>
 

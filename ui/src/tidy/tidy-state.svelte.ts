@@ -103,7 +103,7 @@ export class TidyState {
   private async read(): Promise<Progress> {
     const { backend } = this.editing.connection;
     this.isUnasked = this.held !== null && !this.busy;
-    const all = (await backend.proposals({ limit: 0, stacks: true })).map(({ card }) => card);
+    const all = (await backend.proposals({ limit: 0 })).map(({ card }) => card);
     const left = all.filter((name) => !this.skipped.includes(name));
     const name = left.find((one) => one === this.held) ?? left[0];
     if (!name) return { total: all.length, left: 0, card: null };

@@ -118,12 +118,6 @@ it('asks what a day with many photos was, and gives its album that name', async 
   });
 });
 
-it('creates all albums except those of days without a name', async () => {
-  const backend = await openWith([aCard('trips', { reason: 'busy_day' }, { reason: 'new_album' })]);
-  await fireEvent.click(screen.getByTestId('tidy-accept-all'));
-  await expectSent(backend.answerProposals, { card: 'trips', answer: 'accept', proposals: ['1'] });
-});
-
 it('shifts all photos of a reset clock by the true time of one', async () => {
   const { backend, ids } = await openTidyUp(false);
   for (const photo of backend.photos) photo.taken_at = '2000-01-01T00:10:00-00:00';

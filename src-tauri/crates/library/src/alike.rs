@@ -23,6 +23,7 @@ use kinfolio_core::reading::selection::known;
 use kinfolio_core::writing::submit::{Done, changes};
 use kinfolio_formats::{frames, messages};
 use kinfolio_stores::{OriginalStore, original_check};
+use kinfolio_tidy::look_alikes;
 
 use crate::Library;
 use crate::action::Action;
@@ -36,6 +37,8 @@ pub const GROUPS_MAX: usize = 500;
 pub struct Group {
     /// At least two photos, the best first.
     pub photos: Vec<PhotoFile>,
+    /// Those that are proposed to stay: the best, those that a person has chosen, and what may be a camera's own file.
+    pub keep: Vec<FileHash>,
 }
 
 /// A page of groups.
@@ -69,6 +72,7 @@ pub async fn groups(
         .blocking(move || {
             let view = here.core().view();
             let places = CopyHolders::of(here.core());
+            let covers = look_alikes::covers(&view)?;
             let alike = here
                 .core()
                 .projection()
@@ -88,7 +92,9 @@ pub async fn groups(
                 for photos in grouping::without_different_documents(&here, photos)? {
                     total += 1;
                     if total > skip && groups.len() < limit.min(GROUPS_MAX) {
-                        groups.push(ranked(&here, &view, &places, photos)?);
+                        let photos = ranked(&here, &view, &places, photos)?;
+                        let keep = look_alikes::staying(&photos, &covers);
+                        groups.push(Group { photos, keep });
                     }
                 }
             }
@@ -98,13 +104,15 @@ pub async fn groups(
         .await
 }
 
+/// The photos with the best first.
 fn ranked(
     library: &Library,
     view: &View,
     places: &CopyHolders,
     mut photos: Vec<PhotoFile>,
-) -> Result<Group> {
+) -> Result<Vec<PhotoFile>> {
     let failed = grouping::failed_shots(library, &photos);
+    let derived = look_alikes::derived(library.core(), &photos);
     let mut ranks = HashMap::new();
     for photo in &photos {
         let worth = worth(photo, view.parts(&photo.id)?.len());
@@ -115,12 +123,13 @@ fn ranked(
                 is_lost,
                 may_be_damaged(photo),
                 failed.contains(&photo.id),
+                derived.contains(&photo.id),
                 Reverse(worth),
             ),
         );
     }
     photos.sort_by_key(|photo| &ranks[&photo.id]);
-    Ok(Group { photos })
+    Ok(photos)
 }
 
 /// The order of photos that look alike, the best highest: by pixels, then by the number of other files and

@@ -96,7 +96,8 @@ pub struct Plan {
     photos: HashSet<FileHash>,
 }
 
-/// The proposals of one card, or of all. The card for stacks is among all only `with_stacks`, and follows the copies.
+/// The proposals of one card, or of all. The card for stacks follows the copies. It is among all only
+/// `with_stacks`, because it reads previews.
 ///
 /// # Errors
 /// The catalogue cannot be read.
@@ -126,6 +127,14 @@ pub async fn plan(library: &Library, mut decision: Decision) -> Result<Plan> {
     feature_level::need(library.core(), FeatureLevel::PROPOSALS).await?;
     let all = proposals(library, Some(decision.card), false).await?;
     let mut chosen = chosen(&all, decision.card, decision.seen.as_ref())?;
+    // A busy day has only its date for a name, so it waits until somebody chooses it or nothing else is left.
+    let is_named = |one: &Proposal| one.reason != Reason::BusyDay;
+    if decision.verdict != Verdict::Dismiss
+        && means_whole_card(&chosen, decision.seen.as_ref())
+        && chosen.iter().any(is_named)
+    {
+        chosen.retain(is_named);
+    }
     let mut cut_off = Vec::new();
     if decision.correction != Correction::default() {
         let trip = corrected(library, chosen.clone(), decision.correction).await?;
@@ -170,6 +179,11 @@ pub fn chosen(all: &[Proposal], card: Card, seen: Option<&HashSet<u64>>) -> Resu
         }
     }
     Ok(chosen.into_iter().cloned().collect())
+}
+
+/// Whether an answer is for a whole card, and does not name its proposals.
+fn means_whole_card(chosen: &[Proposal], seen: Option<&HashSet<u64>>) -> bool {
+    seen.is_none_or(|seen| seen.contains(&version(chosen)))
 }
 
 /// The one trip that some proposals are after a correction.

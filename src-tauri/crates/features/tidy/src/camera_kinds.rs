@@ -5,18 +5,12 @@
 //! day of the scan, so a print from 1988 can be dated 2021.
 
 use kinfolio_catalog::{Metadata, PhotoFile};
+use kinfolio_formats::makers::{is_from_scanner, tag};
 
 /// A phone's make and model begins with one of these. All lists here are in lower case.
 const PHONE_PREFIXES: &str = "apple, iphone, ipad, google, pixel, samsung sm-, samsung gt-, samsung galaxy, sm-, \
     huawei, honor, xiaomi, redmi, poco, oneplus, oppo, vivo, realme, motorola, nokia, hmd, lg, htc, fairphone, \
     nothing, asus, zte";
-
-/// The name of a scanner, of a printer that scans, or of a scanning program has a word that begins with one of these.
-/// Names that contain "scan" are recognised without this list.
-const SCANNER_PREFIXES: &str = "perfection, fastfoto, opticfilm, plustek, reflecta, digitdia, noritsu, frontier, \
-    sp-3000, silverfast, nikon ls-, pixma, canon mg, canon mp, canon mx, canon ts, canon tr, lide, officejet, deskjet, \
-    laserjet, hp envy, brother mfc, brother dcp, epson xp-, epson et-, epson wf-, epson gt-, workforce, \
-    epson expression";
 
 /// Words in the names of files and folders that mark scans, in English and German.
 const SCAN_WORDS: &str =
@@ -38,15 +32,6 @@ impl CameraKind {
     pub(crate) fn of(photo: &PhotoFile) -> Self {
         let metadata = &photo.metadata;
         let camera = metadata.camera_name().to_lowercase();
-        let software = tag(metadata, "Software").to_lowercase();
-        let is_scanner = |name: &str| {
-            let begins_word = |start| {
-                name.match_indices(start)
-                    .any(|(at, _)| !name[..at].ends_with(char::is_alphabetic))
-            };
-            !name.is_empty()
-                && (name.contains("scan") || SCANNER_PREFIXES.split(", ").any(begins_word))
-        };
         let says_scan = |text: &String| {
             let text = text.to_lowercase();
             let mut words = text.split(|letter: char| !letter.is_alphabetic());
@@ -62,8 +47,7 @@ impl CameraKind {
         if is_phone {
             return Self::Phone;
         }
-        let is_scan = is_scanner(&camera)
-            || is_scanner(&software) && metadata.position.is_none()
+        let is_scan = is_from_scanner(metadata)
             || may_be_scan && (says_scan(&photo.name) || says_scan(&photo.folder));
         if is_scan && photo.is_picture() && !is_dated_by_program(metadata) {
             Self::Scanner
@@ -81,10 +65,4 @@ fn is_dated_by_program(metadata: &Metadata) -> bool {
     taken
         .zip(digitised)
         .is_some_and(|(taken, digitised)| taken < digitised)
-}
-
-/// The value of an EXIF tag, or an empty text.
-pub(crate) fn tag<'m>(metadata: &'m Metadata, name: &str) -> &'m str {
-    let found = metadata.exif.iter().find(|(tag, _)| tag == name);
-    found.map_or("", |(_, value)| value)
 }

@@ -2,7 +2,7 @@
 //! to archive or trash them. They are recognised by file name, size and metadata, and by what recognition has seen in
 //! them.
 //!
-//! Two rules protect photos that matter. A file that somebody has rated, tagged or otherwise worked on is never
+//! Two rules protect photos that matter. A file that somebody has rated, restored or otherwise worked on is never
 //! clutter. And `IMG-20190805-WA0001.jpg` from WhatsApp is clutter only if the library has the camera's original,
 //! because a photo that Grandma sent is often the only picture of that day.
 
@@ -53,9 +53,9 @@ const DOCUMENT_EXTENSIONS: [&str; 12] = [
 /// Makes one proposal for each [`Reason`] that has any photos.
 pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
     let topic = Card::Clutter.topic("");
-    let candidates = shots
-        .iter()
-        .filter(|shot| !shot.is_curated && !shot.has_parts && shot.answer(topic).is_none());
+    let candidates = shots.iter().filter(|shot| {
+        !shot.is_curated && !shot.is_chosen() && !shot.has_parts && shot.answer(topic).is_none()
+    });
     let mut groups =
         grouped(candidates.filter_map(|shot| Some((reason(shot)?, (*shot, Step::PutAway)))));
     if let Some(received) = groups.get_mut(&Reason::Forwarded) {

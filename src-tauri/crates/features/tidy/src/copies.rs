@@ -7,6 +7,8 @@
 //! - It is a clearly smaller JPEG whose preview matches the original's, such as `Mail/IMG_0001 small.jpg`. Its name, or
 //!   its capture time to the millisecond, must also point to that original.
 //!
+//! In both cases a file stays if it may be the camera's own, which `provenance.rs` decides, or if a person has chosen it.
+//!
 //! A copy from a messenger has lost its name and time, so it is not found here. The card *clutter* finds it with
 //! [`Originals`].
 
@@ -29,14 +31,10 @@ const CANDIDATES_MAX: usize = 200;
 /// because all shots of a burst are similar.
 const COMPARED_MAX: usize = 3;
 
-/// What programs and people add to the name of a copy. `(1)` is not among them, because some phones number the shots of
-/// a burst that way.
-const SUFFIXES: [&str; 7] = ["copy", "kopie", "small", "klein", "resized", "web", "mail"];
-
 /// A key by which a copy finds its possible originals.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Clue<'s> {
-    /// The file's name, as [`plain_name`] gives it.
+    /// The file's name, as [`Shot::plain_name`] gives it.
     Name(&'s str),
     /// The recorded capture time. It is used only if it has a fraction of a second, since a burst has several shots in
     /// one second.
@@ -50,7 +48,6 @@ pub(crate) type Compare<'a> = &'a mut dyn FnMut(FileHash, FileHash) -> bool;
 
 /// Makes one proposal for each original that has copies.
 pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
-    let topic = Card::Copies.topic("");
     let mut pictures: Vec<_> = shots
         .iter()
         .copied()
@@ -61,11 +58,13 @@ pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
     pictures.sort_by_cached_key(|shot| {
         (
             Reverse((
-                pixels(shot),
+                shot.pixels(),
                 !shot.camera.is_empty(),
                 shot.has_parts,
                 shot.recorded_ms.is_some(),
                 shot.picture.as_ref().map(|picture| picture.extras.len()),
+                Reverse(shot.distance_from_camera()),
+                shot.is_chosen(),
                 shot.bytes,
             )),
             shot.id,
@@ -79,7 +78,7 @@ pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
             .picture
             .as_ref()
             .map(|picture| Clue::Picture(picture.hash));
-        let origin_clues = [Clue::Name(plain_name(shot))]
+        let origin_clues = [Clue::Name(shot.plain_name())]
             .into_iter()
             .chain(exact_ms.map(Clue::CaptureTime));
         let mut candidates = picture
@@ -88,11 +87,12 @@ pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
             .filter_map(|clue| originals.get(&clue))
             .flat_map(|all| all.iter().take(CANDIDATES_MAX));
         let is_copy = |original: &&&Shot| {
-            has_same_picture(shot, original)
-                || may_be_scaled_down(shot, original) && compare(shot.id, original.id)
+            shot.is_made_from(original)
+                && (has_same_picture(shot, original)
+                    || may_be_scaled_down(shot, original) && compare(shot.id, original.id))
         };
         match candidates.find(is_copy) {
-            Some(original) if shot.answer(topic).is_none() => {
+            Some(original) if !shot.is_chosen() => {
                 found.push(((original.wall_ms(), original.id), shot));
             }
             None => {
@@ -100,7 +100,7 @@ pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
                 // name or time: scans and screenshots of different pages share names and look alike, and an enlargement
                 // must not replace the photo from which it was made.
                 let is_from_camera =
-                    shot.kind == Kind::Photo && !shot.camera.is_empty() && !shot.is_enlarged;
+                    shot.kind == Kind::Photo && !shot.camera.is_empty() && !shot.is_enlarged();
                 for clue in picture
                     .into_iter()
                     .chain(origin_clues.filter(|_| is_from_camera))
@@ -108,7 +108,7 @@ pub(crate) fn propose(shots: &[&Shot], compare: Compare<'_>) -> Vec<Proposal> {
                     originals.entry(clue).or_default().push(shot);
                 }
             }
-            // The file is a copy, but somebody has answered its proposal already.
+            // The file is a copy, but somebody wants it.
             Some(_) => {}
         }
     }
@@ -154,10 +154,10 @@ impl<'s> Originals<'s> {
                 .take_while(move |(other, _)| *other == part)
         });
         let candidates = candidates.map(|(_, original)| *original);
-        let mut alike = Vec::from_iter(
-            candidates
-                .filter(|original| looks_like(copy, original) && pixels(copy) <= pixels(original)),
-        );
+        let mut alike =
+            Vec::from_iter(candidates.filter(|original| {
+                looks_like(copy, original) && copy.pixels() <= original.pixels()
+            }));
         alike.sort_by_key(|original| (hash_distance(copy, original), original.id));
         alike.dedup_by_key(|original| original.id);
         alike
@@ -187,20 +187,6 @@ fn looks_like(copy: &Shot, original: &Shot) -> bool {
         && copy.kind == Kind::Photo
         && (ratio(copy) / ratio(original) - 1.0).abs() < 0.02
         && have_same_colours(&copy.thumbhash, &original.thumbhash)
-}
-
-fn pixels(shot: &Shot) -> u64 {
-    u64::from(shot.size.0) * u64::from(shot.size.1)
-}
-
-/// The file's name without its extension and without the marks of a copy: `img_1` for `IMG_1 - Copy.jpg`.
-fn plain_name(shot: &Shot) -> &str {
-    let stem = shot.split_name().0;
-    let stem = stem
-        .trim_start_matches("copy of ")
-        .trim_start_matches("kopie von ");
-    let shorter = SUFFIXES.iter().find_map(|suffix| stem.strip_suffix(suffix));
-    shorter.map_or(stem, |stem| stem.trim_end_matches([' ', '-', '_']))
 }
 
 /// Whether the capture time and the camera of `copy` match those of `original`, as far as `copy` records them.
@@ -236,7 +222,7 @@ fn may_be_scaled_down(copy: &Shot, original: &Shot) -> bool {
     is_plain
         && looks_like(copy, original)
         && is_same_shot(copy, original)
-        && pixels(copy) <= pixels(original) / 3 * 2
+        && copy.pixels() <= original.pixels() / 3 * 2
         && copy.bytes < original.bytes
 }
 

@@ -39,10 +39,12 @@ mod hemispheres;
 pub mod highlights;
 mod holidays;
 mod liking;
+pub mod look_alikes;
 mod moments;
 mod pictures;
 mod places;
 mod proposal;
+mod provenance;
 mod shot;
 pub mod stacks;
 mod tracks;
@@ -50,7 +52,7 @@ mod trips;
 mod twins;
 mod whereabouts;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::panic::resume_unwind;
 use std::sync::Arc;
 
@@ -105,6 +107,8 @@ struct State {
     supports_edited_versions: bool,
     /// The photos that recognition takes for documents or screenshots.
     looks: BTreeMap<FileHash, Look>,
+    /// The photos that are the covers of albums.
+    covers: BTreeSet<FileHash>,
     /// The final results of [`twins::judge`], by earlier and later photo. They are cached, because aligning two
     /// previews is slow.
     twin_verdicts: HashMap<(FileHash, FileHash), Option<PictureEdit>>,
@@ -262,7 +266,7 @@ impl State {
         self.looks = looks;
     }
 
-    /// Applies what has changed since the last call: photos, GPX files, birthdays and the feature level.
+    /// Applies what has changed since the last call: photos, covers, GPX files, birthdays and the feature level.
     fn catch_up(&mut self, core: &Core, view: &View) -> Result<()> {
         let changed = self.position.changes(core, view)?;
         if changed.is_all {
@@ -277,6 +281,13 @@ impl State {
             self.reload_files(view, changed.files)?;
         }
         self.position = changed.next;
+        let covers = look_alikes::covers(view)?;
+        if covers != self.covers {
+            for shot in &mut self.shots {
+                shot.is_cover = covers.contains(&shot.id);
+            }
+            (self.covers, self.proposals) = (covers, None);
+        }
         // The original of a GPX file can arrive long after its record, so each call tries the missing files again.
         for (id, tracks) in self
             .tracks
@@ -327,6 +338,7 @@ impl State {
         // Cloning in sorted order also allocates the shots' strings in that order, which speeds up the rules.
         self.shots.extend(new.into_iter().map(|shot| Shot {
             look: self.looks.get(&shot.id).copied(),
+            is_cover: self.covers.contains(&shot.id),
             ..shot.clone()
         }));
         self.shots.sort_by_key(Shot::sort_key);

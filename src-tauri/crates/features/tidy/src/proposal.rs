@@ -34,8 +34,7 @@ pub enum Card {
     Captions = 7,
     /// A photo that was saved over another one becomes a version of that.
     Twins = 8,
-    /// The best shot of a moment stays, and the others go to the trash. It is listed only on request, because a program
-    /// that accepts all cards does not expect to lose pictures.
+    /// The best shot of a moment stays, and the others go to the trash.
     Stacks = 9,
 }
 

@@ -14,10 +14,12 @@ use kinfolio_catalog::{
 };
 use kinfolio_core::services::Look;
 use kinfolio_environment::now_ms;
-use kinfolio_formats::folder_name;
+use kinfolio_formats::{folder_name, makers};
 
-use crate::camera_kinds::{self, CameraKind};
+use crate::camera_kinds::CameraKind;
 use crate::liking::liking;
+use crate::proposal::Card;
+use crate::provenance::Traces;
 
 pub(crate) const MINUTE_MS: i64 = 60_000;
 pub(crate) const HOUR_MS: i64 = 60 * MINUTE_MS;
@@ -90,8 +92,10 @@ pub(crate) struct Shot {
     pub(crate) exposure: Exposure,
     /// See [`liking`].
     pub(crate) liking: f32,
-    /// Whether it is a favourite, rated or edited.
+    /// Whether it is a favourite, rated or edited, was restored from the trash, or was kept in place of others.
     pub(crate) is_marked: bool,
+    /// Whether somebody has made it the cover of an album.
+    pub(crate) is_cover: bool,
     /// The hashes of the picture data, without the metadata.
     pub(crate) picture: Option<Picture>,
     pub(crate) thumbhash: Vec<u8>,
@@ -105,8 +109,7 @@ pub(crate) struct Shot {
     /// Whether it is more than one still picture, such as a Live Photo.
     pub(crate) has_parts: bool,
     pub(crate) is_damaged: bool,
-    /// Whether the picture is larger than its EXIF says, which means that a program has scaled it up.
-    pub(crate) is_enlarged: bool,
+    pub(crate) traces: Traces,
     /// Whether the caption or an EXIF tag says "Screenshot".
     pub(crate) is_marked_as_screenshot: bool,
     /// Whether recognition takes the picture for a document or a screenshot.
@@ -116,7 +119,8 @@ pub(crate) struct Shot {
 }
 
 impl Shot {
-    /// Summarises a record. `has_parts` says whether other files belong to the photo. The caller fills in `look`.
+    /// Summarises a record. `has_parts` says whether other files belong to the photo. The caller fills in `look` and
+    /// `is_cover`.
     pub(crate) fn new(photo: PhotoFile, has_parts: bool) -> Self {
         let metadata = &photo.metadata;
         // An iPhone writes this comment into EXIF and XMP.
@@ -125,11 +129,6 @@ impl Shot {
         let has_labels = [&photo.tags, &photo.albums, &photo.people]
             .iter()
             .any(|labels| !labels.is_empty());
-        let edges = metadata
-            .exif
-            .iter()
-            .filter(|(name, _)| name == "PixelXDimension" || name == "PixelYDimension");
-        let edges = edges.filter_map(|(_, value)| value.split(' ').next()?.parse().ok());
         let has_caption = !photo.caption.is_empty() && !says_screenshot(&photo.caption);
         let is_caption = |(name, value): &(String, String)| {
             name == "ImageDescription" && *value == photo.caption
@@ -149,9 +148,7 @@ impl Shot {
             recorded_ms: (!is_estimate(metadata.taken.source)
                 && metadata.taken.source != TakenSource::FileName)
                 .then_some(metadata.taken.at.wall_ms),
-            is_enlarged: edges
-                .max()
-                .is_some_and(|edge: u32| edge < metadata.width.max(metadata.height)),
+            traces: Traces::of(&photo),
             satellite_offset: satellite_offset(&photo),
             dating: dating(&photo),
             source: (!photo.taken_by_hand && photo.taken_guess.is_none())
@@ -180,7 +177,11 @@ impl Shot {
                 is_in_burst: !metadata.grouping.burst.is_empty(),
             },
             liking: liking(photo.favorite, photo.rating, !photo.adjustments.is_none()),
-            is_marked: photo.favorite || photo.rating > 0 || !photo.adjustments.is_none(),
+            is_marked: photo.favorite
+                || photo.rating > 0
+                || !photo.adjustments.is_none()
+                || photo.is_kept,
+            is_cover: false,
             picture: metadata.picture().cloned(),
             is_curated: photo.favorite
                 || photo.rating > 0
@@ -211,6 +212,18 @@ impl Shot {
     /// Whether it is a photo or a video, and not another file such as a PDF.
     pub(crate) fn is_media(&self) -> bool {
         self.kind != Kind::File
+    }
+
+    /// Whether a person has shown that they want this very photo, so that nothing may propose it for the trash.
+    pub(crate) fn is_chosen(&self) -> bool {
+        let is_answered = |card: Card| self.answer(card.topic("")).is_some();
+        self.is_marked
+            || self.is_cover
+            || !self.answers.is_empty() && (is_answered(Card::Copies) || is_answered(Card::Stacks))
+    }
+
+    pub(crate) fn pixels(&self) -> u64 {
+        u64::from(self.size.0) * u64::from(self.size.1)
     }
 
     /// Whether a camera took it. Many videos do not name their camera, so a recorded time is enough for a video.
@@ -321,7 +334,7 @@ fn dating(photo: &PhotoFile) -> Dating {
 
 /// Whether the position is from EXIF that lacks the tag for north or south, or the tag for east or west.
 fn lacks_hemisphere(photo: &PhotoFile) -> bool {
-    let has = |name| !camera_kinds::tag(&photo.metadata, name).is_empty();
+    let has = |name| !makers::tag(&photo.metadata, name).is_empty();
     photo.position.is_some()
         && !photo.position_by_hand
         && has("GPSLatitude")
@@ -336,7 +349,7 @@ fn satellite_offset(photo: &PhotoFile) -> Option<i16> {
     const QUARTER_HOUR_MS: i64 = 15 * MINUTE_MS;
     photo.position?;
     // A camera that records its offset needs no derived one.
-    let tag = |name| Some(camera_kinds::tag(&photo.metadata, name)).filter(|text| !text.is_empty());
+    let tag = |name| Some(makers::tag(&photo.metadata, name)).filter(|text| !text.is_empty());
     if tag("OffsetTimeOriginal").is_some() {
         return None;
     }

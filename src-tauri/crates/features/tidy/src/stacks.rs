@@ -118,22 +118,20 @@ fn is_time_lapse(times_ms: &[i64]) -> bool {
         || pauses.len() >= 11 && pauses.iter().all(is_even)
 }
 
-/// Makes one proposal for each stack, the latest first: all shots but the best go to the trash. Favourites and rated or
-/// edited shots stay.
+/// Makes one proposal for each stack, the latest first: all shots but the best go to the trash. Shots that a person has
+/// chosen stay, and so does a camera's file if the best shot may have been made from it.
 pub(crate) fn propose(shots: &[Shot], previews: &Previews) -> Vec<Proposal> {
-    let topic = Card::Stacks.topic("");
     let propose = |mut members: Vec<usize>| {
         members.retain(|&at| {
             !shots[at].is_archived && !shots[at].is_from_guest && shots[at].look.is_none()
         });
-        let may_be_trashed = |shot: &&Shot| !shot.is_marked && shot.answer(topic).is_none();
-        if !members.iter().any(|&at| may_be_trashed(&&shots[at])) {
+        if members.iter().all(|&at| shots[at].is_chosen()) {
             return None;
         }
         let merits = |at: usize| Merits {
             id: shots[at].id,
             liking: shots[at].liking,
-            pixels: u64::from(shots[at].size.0) * u64::from(shots[at].size.1),
+            pixels: shots[at].pixels(),
         };
         let stack = rank_series(members, merits, previews)?;
         let best = &shots[stack.best];
@@ -142,7 +140,7 @@ pub(crate) fn propose(shots: &[Shot], previews: &Previews) -> Vec<Proposal> {
             .iter()
             .map(|&at| &shots[at])
             .filter(|shot| shot.id != best.id);
-        let others = Vec::from_iter(others.filter(may_be_trashed));
+        let others = Vec::from_iter(others.filter(|shot| shot.gives_way_to(best)));
         // Without the previews, the choice of the best shot is arbitrary and documents are not recognised, so propose
         // nothing until the previews are on this device.
         let has_previews = previews.clarity(&best.id).is_some()

@@ -5,6 +5,8 @@ mod journeys;
 mod tracks;
 mod whereabouts;
 
+use std::cmp::Ordering;
+
 use kinfolio_catalog::{
     Answer, Kind, Picture, PictureHash, Position, Precision, TakenSource, WallTime,
 };
@@ -12,6 +14,7 @@ use sha2::{Digest, Sha256};
 
 use super::*;
 use crate::camera_kinds::CameraKind;
+use crate::provenance::Traces;
 use crate::shot::{DAY_MS, Dating, HOUR_MS, MINUTE_MS};
 
 const BERLIN: Position = Position {
@@ -63,7 +66,8 @@ fn shot(path: &str, camera: &str, ms: i64, position: Option<Position>) -> Shot {
         },
         recorded_ms: (!camera.is_empty()).then_some(ms),
         satellite_offset: None,
-        is_enlarged: false,
+        traces: Traces::default(),
+        is_cover: false,
         dating: if camera.is_empty() {
             Dating::Unknown
         } else {
@@ -303,6 +307,10 @@ fn a_copy_needs_more_evidence_than_looking_alike() {
         }),
         ..shot
     };
+    let sized = |size| Traces {
+        size: Some(size),
+        ..Traces::default()
+    };
     let full = (4000, 3000);
     let half = (2000, 1500);
     let small = alike("Mail/IMG_1.jpg", "", ms, half);
@@ -310,7 +318,7 @@ fn a_copy_needs_more_evidence_than_looking_alike() {
         (
             "an enlarged one",
             Shot {
-                is_enlarged: true,
+                traces: sized(Ordering::Greater),
                 ..alike("B/IMG_1.jpg", "Canon", ms, (8000, 6000))
             },
             0,
@@ -325,13 +333,37 @@ fn a_copy_needs_more_evidence_than_looking_alike() {
         ),
         ("a smaller one", small.clone(), 1),
         (
-            "one with other metadata",
-            with_data(1, alike("A/Grandma.jpg", "Canon", ms, full)),
+            "an enlarged one that states its new size",
+            Shot {
+                traces: sized(Ordering::Equal),
+                ..alike("B/IMG_1.jpg", "Canon", ms, (8000, 6000))
+            },
+            0,
+        ),
+        (
+            "a smaller one that states its old size",
+            Shot {
+                traces: sized(Ordering::Less),
+                ..alike("B/IMG_1.jpg", "Canon", ms, half)
+            },
             1,
         ),
         (
-            "a rotated one",
-            with_data(1, alike("B/IMG_1.jpg", "Canon", ms, (3000, 4000))),
+            "a smaller one that somebody has rated",
+            Shot {
+                is_marked: true,
+                ..small.clone()
+            },
+            0,
+        ),
+        (
+            "one that may as well be the camera's",
+            with_data(1, alike("A/Grandma.jpg", "Canon", ms, full)),
+            0,
+        ),
+        (
+            "a rotated one without its camera",
+            with_data(1, alike("B/IMG_1.jpg", "", ms, (3000, 4000))),
             1,
         ),
         (

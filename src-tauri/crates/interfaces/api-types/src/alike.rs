@@ -17,10 +17,9 @@ pub struct AlikeParams {
     /// Groups per page, 1 to 500; 50 by default.
     #[cfg_attr(feature = "openapi", param(minimum = 1, maximum = 500))]
     pub limit: Option<u32>,
-    /// `true`: files that belong together count as one, so that a RAW file and its JPEG are no group.
-    #[serde(default)]
-    pub group: bool,
-    /// `false`: archived photos take no part.
+    /// `false`: each file counts by itself, so that a RAW file and its JPEG can be a group.
+    pub group: Option<bool>,
+    /// `true`: archived photos take part.
     pub archived: Option<bool>,
 }
 
@@ -39,14 +38,19 @@ pub struct AlikeBody {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct GroupBody {
-    /// At least two photos, best first: most pixels, largest file, highest rating, earliest capture time.
+    /// At least two photos, best first: the camera's own file, most pixels, largest file, highest rating, earliest
+    /// capture time.
     pub photos: Vec<PhotoCard>,
+    /// The ids of those that are proposed to stay: the best, each that may be the camera's own file of its picture, and
+    /// each that a person has rated, edited, chosen or restored.
+    pub keep: Vec<String>,
 }
 
 impl From<&Group> for GroupBody {
     fn from(group: &Group) -> Self {
         Self {
             photos: group.photos.iter().map(PhotoCard::from).collect(),
+            keep: group.keep.iter().map(FileHash::to_string).collect(),
         }
     }
 }
@@ -62,7 +66,7 @@ pub struct KeepBody {
     /// The photos to move to the trash.
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
     pub others: Vec<FileHash>,
-    /// Whether all files that belong to these photos are meant as well, such as the video of a Live Photo.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub group: bool,
+    /// `false`: only these files are meant, without those that belong to them, such as the video of a Live Photo.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub group: Option<bool>,
 }

@@ -135,7 +135,8 @@ pub struct TidyBody {
     pub card: CardName,
     /// The answer.
     pub answer: TidyAnswer,
-    /// The ids of proposals, or the card's `version`. Without it, whatever the card has now.
+    /// The ids of proposals, or the card's `version`. Without it, whatever the card has now. Accepting a whole card
+    /// leaves out proposals with the reason `busy_day`, unless it has no others.
     #[serde(default)]
     #[cfg_attr(feature = "openapi", schema(value_type = Option<Vec<String>>))]
     pub proposals: Option<Vec<ProposalId>>,

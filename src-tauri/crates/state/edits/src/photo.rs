@@ -81,6 +81,8 @@ pub struct PhotoFile {
     pub favorite: bool,
     /// Whether it is in the trash.
     pub trashed: bool,
+    /// Whether somebody has taken it out of the trash, or has kept it in place of its look-alikes.
+    pub is_kept: bool,
     /// Whether it is hidden. That is the same for all files of a photo.
     pub hidden: bool,
     /// Whether it is left out of the timeline. That is the same for all files of a photo.

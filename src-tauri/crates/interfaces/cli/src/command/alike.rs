@@ -14,6 +14,9 @@ pub(crate) struct AlikeArgs {
     #[arg(long, value_name = "N", default_value_t = 50,
           value_parser = clap::value_parser!(u32).range(1..=500))]
     pub(crate) limit: u32,
+    /// Include archived photos
+    #[arg(long, conflicts_with = "keep")]
+    pub(crate) archived: bool,
     /// Keep this photo; it gets the tags, albums, people and best rating of the others
     #[arg(long, value_name = "ID", requires = "others")]
     pub(crate) keep: Option<FileHash>,
@@ -31,7 +34,7 @@ pub(crate) async fn run(api: &Api, args: &AlikeArgs, output: &Output) -> Result<
         let body = KeepBody {
             keep,
             others,
-            group: false,
+            group: None,
         };
         let route = (hyper::Method::POST, "/api/v1/alike/keep");
         let done = crate::sharing::send(api, route, &body, output, args.yes).await?;
@@ -50,8 +53,11 @@ pub(crate) async fn run(api: &Api, args: &AlikeArgs, output: &Output) -> Result<
             )
         });
     }
-    let limit = args.limit;
-    let found: AlikeBody = api.get(&format!("/api/v1/alike?limit={limit}")).await?;
+    let path = format!(
+        "/api/v1/alike?limit={}&archived={}",
+        args.limit, args.archived
+    );
+    let found: AlikeBody = api.get(&path).await?;
     output.print(&found, describe)
 }
 
@@ -59,7 +65,11 @@ fn describe(found: &AlikeBody) -> String {
     let mut text = String::new();
     for group in &found.groups {
         for (at, photo) in group.photos.iter().enumerate() {
-            let mark = if at == 0 { "best" } else { "" };
+            let mark = match at {
+                0 => "best",
+                _ if group.keep.contains(&photo.id) => "keep",
+                _ => "",
+            };
             push_line!(
                 text,
                 "{mark:<4}  {}  {:>5} × {:<5}  {}",

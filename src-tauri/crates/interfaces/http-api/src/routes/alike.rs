@@ -33,8 +33,8 @@ pub(crate) async fn groups(
         &library,
         skip,
         limit,
-        params.group,
-        params.archived != Some(false),
+        params.group != Some(false),
+        params.archived == Some(true),
     )
     .await?;
     Ok(Json(AlikeBody {
@@ -59,8 +59,15 @@ pub(crate) async fn keep_best(
     Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<KeepBody>,
 ) -> Result<Json<EditsDone>, Problem> {
-    let (done, stayed) =
-        alike::keep(&library, body.keep, body.others, body.group, share.or_ask()).await?;
+    let of_whole_photos = body.group != Some(false);
+    let (done, stayed) = alike::keep(
+        &library,
+        body.keep,
+        body.others,
+        of_whole_photos,
+        share.or_ask(),
+    )
+    .await?;
     Ok(Json(EditsDone {
         stayed,
         ..done.into()

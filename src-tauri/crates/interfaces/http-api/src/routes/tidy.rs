@@ -30,9 +30,8 @@ pub(crate) struct TidyParams {
     limit: Option<u32>,
     /// Most photos of each proposal; 6 by default.
     photos: Option<u32>,
-    /// `true`: the card `stacks` is listed with the others.
-    #[serde(default)]
-    stacks: bool,
+    /// `false`: the card `stacks`, which takes longest, is left out.
+    stacks: Option<bool>,
 }
 
 /// Lists proposals for sorting the library
@@ -49,7 +48,8 @@ pub(crate) async fn proposals(
     State(library): State<Library>,
     Query(params): Query<TidyParams>,
 ) -> Result<Json<TidyCards>, Problem> {
-    let all = tidy::proposals(&library, params.card.map(Into::into), params.stacks).await?;
+    let with_stacks = params.stacks != Some(false);
+    let all = tidy::proposals(&library, params.card.map(Into::into), with_stacks).await?;
     let cards = all
         .chunk_by(|one, other| one.card == other.card)
         .filter(|all| params.card.is_none_or(|card| card == all[0].card.into()));

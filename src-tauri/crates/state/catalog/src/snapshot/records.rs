@@ -97,6 +97,7 @@ pub(super) fn record(
         rating: annotations.rating(),
         favorite: annotations.favorite(),
         trashed: annotations.trashed(),
+        is_kept: annotations.is_kept(),
         hidden: visibility.hidden,
         archived: visibility.archived,
         adjustments: annotations.adjustments(),

@@ -191,6 +191,11 @@ impl Annotations {
         self.trash.value().copied().unwrap_or(false)
     }
 
+    /// Whether somebody has taken the photo out of the trash, or has kept it in place of its look-alikes.
+    pub fn is_kept(&self) -> bool {
+        self.trash.value() == Some(&false)
+    }
+
     /// Undoes the edit `stamp`, which had replaced `before`; returns whether any of its values were still current.
     /// The photo does not return to the trash if others have worked on it since.
     pub fn undo(&mut self, author: &Author, stamp: &Stamp, mut before: PreviousValues) -> bool {
