@@ -18,7 +18,8 @@ mod windows;
 pub(crate) mod windows_rules;
 
 pub use disks::{
-    Disk, connected_disks, disk_of, is_mounted, is_same_file_system, mount_point, mount_points,
+    Disk, DiskRelation, compare_disks, connected_disks, disk_of, is_mounted, is_same_file_system,
+    mount_point, mount_points,
 };
 #[cfg(feature = "tokio")]
 pub use signals::StopSignals;

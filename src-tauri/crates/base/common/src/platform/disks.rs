@@ -3,6 +3,9 @@
 //! A drive letter or mount point does not identify a disk: Windows gives each disk the first free letter, so a camera's
 //! card can be where the photo disk was a minute ago. [`Disk::id`] identifies it.
 
+#[cfg(all(unix, not(target_os = "macos")))]
+mod block_devices;
+mod hardware;
 #[cfg(target_os = "macos")]
 mod macos;
 #[cfg(all(unix, not(target_os = "macos")))]
@@ -21,6 +24,9 @@ use mount_table as native;
 use volumes as native;
 
 use super::{file_id_at, windows_rules};
+use hardware::Hardware;
+
+pub use hardware::DiskRelation;
 
 /// A volume or a network share, at the place where it is connected.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -69,6 +75,31 @@ pub fn is_same_file_system(a: &Path, b: &Path) -> io::Result<bool> {
         return Ok(false);
     }
     Ok(file_id_at(&a)?.device == file_id_at(&b)?.device || native::are_on_one_device(&a, &b))
+}
+
+/// Whether one broken disk would destroy both of these files or folders. The answer is unknown if one of them does not
+/// exist.
+pub fn compare_disks(a: &Path, b: &Path) -> DiskRelation {
+    let compare = || -> io::Result<DiskRelation> {
+        if is_same_file_system(a, b)? {
+            return Ok(DiskRelation::Same);
+        }
+        let [a, b] = [a.canonicalize()?, b.canonicalize()?];
+        Ok(match (imitated_hardware(&a), imitated_hardware(&b)) {
+            (None, None) => native::hardware(&a).relation(&native::hardware(&b)),
+            (a, b) => {
+                let real = || Hardware::of(["real".to_owned()]);
+                a.unwrap_or_else(real).relation(&b.unwrap_or_else(real))
+            }
+        })
+    };
+    compare().unwrap_or(DiskRelation::Unknown)
+}
+
+/// The hardware of a canonical path on a drive that a test imitates.
+fn imitated_hardware(real: &Path) -> Option<Hardware> {
+    let drive = windows_rules::drive_of(real)?;
+    Some(Hardware::of(windows_rules::physical_disk(&drive)))
 }
 
 /// The topmost folder of the file system that a file is on.
@@ -165,5 +196,8 @@ mod tests {
         #[cfg(unix)]
         assert!(!is_same_file_system(a.path(), "/dev/null".as_ref()).unwrap());
         assert!(is_same_file_system(a.path(), &b.path().join("none")).is_err());
+        assert_eq!(compare_disks(a.path(), b.path()), DiskRelation::Same);
+        let missing = b.path().join("none");
+        assert_eq!(compare_disks(a.path(), &missing), DiskRelation::Unknown);
     }
 }

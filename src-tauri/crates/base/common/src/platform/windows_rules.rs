@@ -31,6 +31,13 @@ pub(crate) fn drive_at(folder: &Path) -> Option<Disk> {
     })
 }
 
+/// The physical disk of a drive. Each drive has its own, unless a file `E.disk` beside it names one, as for two
+/// partitions. If that file is empty, the system cannot tell the disk.
+pub(crate) fn physical_disk(drive: &Disk) -> Option<String> {
+    let named = fs::read_to_string(drive.root.with_added_extension("disk"));
+    Some(named.unwrap_or_else(|_| drive.root.display().to_string())).filter(|name| !name.is_empty())
+}
+
 /// The drive that a canonical path is on.
 pub(crate) fn drive_of(real: &Path) -> Option<Disk> {
     real.ancestors().find_map(drive_at)

@@ -1,12 +1,28 @@
 //! Disks on Linux, as its mount table lists them.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use super::{Disk, share_id};
+use super::block_devices::BlockDevices;
+use super::{Disk, Hardware, share_id};
 
 /// File systems whose source names a server and a folder on it.
 const SHARES: [&str; 5] = ["cifs", "fuse.sshfs", "nfs", "nfs4", "smb3"];
+
+/// Other file systems that keep their files on another machine or in memory.
+const WITHOUT_DISK: [&str; 10] = [
+    "ceph",
+    "davfs",
+    "fuse.ceph-fuse",
+    "fuse.curlftpfs",
+    "fuse.glusterfs",
+    "fuse.gvfsd-fuse",
+    "fuse.rclone",
+    "fuse.s3fs",
+    "ramfs",
+    "tmpfs",
+];
 
 /// Other file systems that keep files, but whose source is no device.
 const WITHOUT_DEVICE: [&str; 4] = ["9p", "fuse.mergerfs", "virtiofs", "zfs"];
@@ -29,12 +45,17 @@ const SYSTEM_FOLDERS: [&str; 9] = [
 ];
 
 /// A line of the mount table.
+#[derive(Clone, PartialEq)]
 struct Mount {
     source: String,
     point: PathBuf,
     file_system: String,
     /// The folder of the file system that is mounted. It is `/`, except for a subvolume or a bind mount.
     top: String,
+    /// The number of its device, as `major:minor`.
+    number: String,
+    /// The options of the file system.
+    options: String,
 }
 
 pub(super) fn connected() -> Vec<Disk> {
@@ -69,7 +90,50 @@ pub(super) fn are_on_one_device(a: &Path, b: &Path) -> bool {
     a.is_some() && a == b
 }
 
+/// What the file system of a canonical path lies on.
+pub(super) fn hardware(real: &Path) -> Hardware {
+    let devices = BlockDevices {
+        root: Path::new("/"),
+    };
+    hardware_in(read(), real, &devices)
+}
+
+/// Each step down removes a mount from `table`, so that one which covers its own source cannot cause a loop.
+fn hardware_in(mut table: Vec<Mount>, real: &Path, devices: &BlockDevices<'_>) -> Hardware {
+    let Some(mount) = mount_of(&table, real).cloned() else {
+        return Hardware::Unknown;
+    };
+    table.retain(|other| *other != mount);
+    if mount.is_share() || WITHOUT_DISK.contains(&mount.file_system.as_str()) {
+        return Hardware::NoDisk;
+    }
+    if let Some(folder) = mount.folder_below() {
+        return hardware_in(table, &folder, devices);
+    }
+    let disks = devices.disks_of(&mount.file_system, &mount.number, &mount.source);
+    if disks.is_empty() {
+        return Hardware::Unknown;
+    }
+    let images = disks.iter().filter_map(|disk| disk.image.as_deref());
+    let hosts = images.flat_map(|image| match hardware_in(table.clone(), image, devices) {
+        Hardware::Disks { own, hosts } => &own | &hosts,
+        Hardware::NoDisk | Hardware::Unknown => BTreeSet::new(),
+    });
+    Hardware::Disks {
+        hosts: hosts.collect(),
+        own: disks.iter().map(|disk| disk.name.clone()).collect(),
+    }
+}
+
 impl Mount {
+    /// The folder in which a file system such as eCryptfs or an overlay keeps its files. A container cannot see it.
+    fn folder_below(&self) -> Option<PathBuf> {
+        let mut options = self.options.split(',');
+        let upper = options.find_map(|option| option.strip_prefix("upperdir="));
+        let folder = Path::new(upper.unwrap_or(&self.source));
+        (folder.is_absolute() && folder.is_dir()).then(|| folder.canonicalize().ok())?
+    }
+
     fn device(&self) -> Option<&str> {
         let name = self.source.strip_prefix("/dev/");
         name.filter(|name| *name != "fuse")
@@ -143,13 +207,15 @@ fn parse(table: &str) -> Vec<Mount> {
     };
     let mount = |line: &str| {
         let (place, origin) = line.split_once(" - ")?;
-        let mut place = place.split(' ').skip(3);
+        let mut place = place.split(' ').skip(2);
         let mut origin = origin.split(' ');
         Some(Mount {
+            number: place.next()?.to_owned(),
             top: unescaped(place.next()?),
             point: unescaped(place.next()?).into(),
             file_system: origin.next()?.to_owned(),
             source: unescaped(origin.next()?),
+            options: unescaped(origin.next().unwrap_or_default()),
         })
     };
     table.lines().filter_map(mount).collect()
@@ -191,6 +257,18 @@ mod tests {
         ];
         let devices = paths.map(|path| mount_of(&table, path.as_ref()).unwrap().device());
         assert_eq!(devices, [Some("sda2"), Some("sda2"), Some("sdb1"), None]);
+    }
+
+    #[test]
+    fn without_sysfs_the_disk_is_unknown_unless_there_is_none() {
+        let empty = tempfile::tempdir().unwrap();
+        let devices = BlockDevices { root: empty.path() };
+        let found = ["/home/anna", "/mnt/nas/2019", "/run/a"]
+            .map(|path| hardware_in(parse(TABLE), path.as_ref(), &devices));
+        assert_eq!(
+            found,
+            [Hardware::Unknown, Hardware::NoDisk, Hardware::NoDisk]
+        );
     }
 
     #[test]

@@ -1,17 +1,23 @@
 //! Disks on Windows: volumes with their serial numbers, and shares.
 
 use std::ffi::OsString;
+use std::fs::{File, OpenOptions};
 use std::io;
 use std::os::windows::ffi::{OsStrExt, OsStringExt};
+use std::os::windows::fs::OpenOptionsExt;
+use std::os::windows::io::AsRawHandle;
 use std::path::{Component, Path, PathBuf, Prefix};
-use std::ptr::null_mut;
+use std::ptr::{null, null_mut};
 
 use windows_sys::Win32::NetworkManagement::WNet::WNetGetConnectionW;
 use windows_sys::Win32::Storage::FileSystem::{
-    GetDriveTypeW, GetVolumeInformationW, GetVolumePathNameW,
+    GetDriveTypeW, GetVolumeInformationW, GetVolumeNameForVolumeMountPointW, GetVolumePathNameW,
+    IOCTL_VOLUME_GET_VOLUME_DISK_EXTENTS,
 };
+use windows_sys::Win32::System::IO::DeviceIoControl;
+use windows_sys::Win32::System::Ioctl::IOCTL_STORAGE_GET_DEVICE_NUMBER;
 
-use super::{Disk, share_id};
+use super::{Disk, Hardware, share_id};
 
 /// What `GetDriveTypeW` returns for a letter that is not in use, and for a share.
 const DRIVE_NO_ROOT_DIR: u32 = 1;
@@ -74,6 +80,66 @@ pub(super) fn mount_points() -> Vec<PathBuf> {
 /// The ids of the files say all that is known here.
 pub(super) fn are_on_one_device(_: &Path, _: &Path) -> bool {
     false
+}
+
+/// What the volume of a canonical path lies on, by the numbers that Disk Management shows.
+pub(super) fn hardware(real: &Path) -> Hardware {
+    if around(real).is_ok_and(|disk| disk.may_hang) {
+        return Hardware::NoDisk;
+    }
+    let Some(volume) = open_volume(real) else {
+        return Hardware::Unknown;
+    };
+    // `VOLUME_DISK_EXTENTS` is a count and padding, and then six words for each extent. The first is its disk.
+    let extents = control(&volume, IOCTL_VOLUME_GET_VOLUME_DISK_EXTENTS).unwrap_or_default();
+    let mut numbers = Vec::from_iter(extents.iter().skip(2).step_by(6).copied());
+    numbers.truncate(extents.first().map_or(0, |count| *count as usize));
+    if numbers.is_empty() {
+        // Not every driver lists extents. `STORAGE_DEVICE_NUMBER` is a type, the disk and the partition.
+        let device = control(&volume, IOCTL_STORAGE_GET_DEVICE_NUMBER);
+        numbers.extend(device.map(|words| words[1]));
+    }
+    Hardware::of(numbers.iter().map(u32::to_string))
+}
+
+/// Opens the volume of a path only to ask about it, which needs no administrator.
+#[expect(unsafe_code, reason = "the standard library does not wrap this call")]
+fn open_volume(real: &Path) -> Option<File> {
+    let top = wide(&volume_path(real).ok()?);
+    let mut name = vec![0; PATH_UNITS as usize];
+    // SAFETY: `top` ends with a zero, and `name` has the length that the call is told.
+    if unsafe { GetVolumeNameForVolumeMountPointW(top.as_ptr(), name.as_mut_ptr(), PATH_UNITS) }
+        == 0
+    {
+        return None;
+    }
+    let name = text(&name).into_string().ok()?;
+    // With its last backslash, the name would mean the volume's topmost folder.
+    let device = name.trim_end_matches('\\');
+    OpenOptions::new().access_mode(0).open(device).ok()
+}
+
+/// Sends a request without input to a volume, and returns the answer in words of four bytes.
+#[expect(unsafe_code, reason = "the standard library does not wrap this call")]
+fn control(volume: &File, code: u32) -> Option<Vec<u32>> {
+    const WORDS: u32 = 1024;
+    let mut answer = vec![0_u32; WORDS as usize];
+    let mut written = 0;
+    // SAFETY: The handle is open, and `answer` has the length in bytes that the call is told.
+    let has_answered = unsafe {
+        let buffer = answer.as_mut_ptr().cast();
+        DeviceIoControl(
+            volume.as_raw_handle(),
+            code,
+            null(),
+            0,
+            buffer,
+            WORDS * 4,
+            &raw mut written,
+            null_mut(),
+        )
+    } != 0;
+    has_answered.then_some(answer)
 }
 
 #[expect(unsafe_code, reason = "the standard library does not wrap this call")]
