@@ -25,6 +25,14 @@ pub enum IngestError {
         /// The limit in bytes.
         max: u64,
     },
+    /// The files of a form together exceed the upload limit of this device.
+    #[error(
+        "the upload is larger than {max} bytes: send fewer or smaller files at a time, or raise the limit upload_bytes_max in library.toml"
+    )]
+    FormTooLarge {
+        /// The limit in bytes.
+        max: u64,
+    },
     /// The text files of an export are too large to be sent before its photos.
     #[error(
         "the lists of this export are too large for a browser, so nothing was imported: drop its ZIP files, or import it in the app on a PC"
@@ -55,7 +63,9 @@ impl FeatureError for IngestError {
             Self::ImportUnknown { .. } => Code::NotFound("import_unknown"),
             Self::NothingToImport => Code::BadInput("nothing_to_import"),
             Self::OfBackup => Code::BadInput("encrypted_backup"),
-            Self::UploadTooLarge { .. } => Code::TooLarge("upload_too_large"),
+            Self::UploadTooLarge { .. } | Self::FormTooLarge { .. } => {
+                Code::TooLarge("upload_too_large")
+            }
             Self::ListsTooLarge => Code::TooLarge("lists_too_large"),
             Self::TooManyFiles { .. } => Code::TooLarge("too_many_files"),
         }

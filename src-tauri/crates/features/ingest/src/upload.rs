@@ -17,7 +17,7 @@ use bytes::Bytes;
 use futures_util::{Stream, StreamExt, TryStreamExt};
 use jiff::tz::TimeZone;
 use kinfolio_catalog::{FileHash, ImportId, InboxFile, LibraryEdit, Sha1, UploadNote};
-use kinfolio_common::limits::{UPLOAD_NAME_BYTES_MAX, UPLOAD_PATH_BYTES_MAX};
+use kinfolio_common::limits::{SIDECAR_BYTES_MAX, UPLOAD_NAME_BYTES_MAX, UPLOAD_PATH_BYTES_MAX};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::projection::Projection;
 use kinfolio_core::tasks::power::Work;
@@ -131,6 +131,37 @@ pub async fn plan(ingest: &Ingest, paths: Vec<String>) -> Result<UploadPlan> {
         })
     };
     ingest.tasks().blocking(plan).await
+}
+
+/// Refuses a file whose `announced` length is above this device's limit. A protocol calls this before it reads the
+/// body, so that nobody sends 64 GiB only to hear that there are too many.
+///
+/// # Errors
+/// The file is too large.
+pub fn check_length(ingest: &Ingest, announced: u64) -> Result<()> {
+    let max = ingest.settings().limits.upload_bytes_max;
+    if announced > max {
+        return Err(IngestError::UploadTooLarge { max }.into());
+    }
+    Ok(())
+}
+
+/// As [`check_length`] for a form. It does not announce the length of each file, so the limit applies to all together.
+///
+/// # Errors
+/// The form is too large.
+pub fn check_form_length(ingest: &Ingest, announced: u64) -> Result<()> {
+    let max = ingest.settings().limits.upload_bytes_max;
+    if announced > form_bytes_max(ingest) {
+        return Err(IngestError::FormTooLarge { max }.into());
+    }
+    Ok(())
+}
+
+/// The longest form: the largest file, with room for sidecars and other fields.
+pub fn form_bytes_max(ingest: &Ingest) -> u64 {
+    let max = ingest.settings().limits.upload_bytes_max;
+    max.saturating_add(2 * SIDECAR_BYTES_MAX as u64)
 }
 
 /// Stores the bytes of a stream. Returns once the bytes are durable and the record is committed or

@@ -4,7 +4,7 @@
 //! files. The check for known files does not find an older photo until its SHA-1 has been recorded in the background.
 
 use axum::Json;
-use axum::body::Body;
+use axum::body::{Body, HttpBody};
 use axum::extract::{Path, Query, State};
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::IntoResponse;
@@ -65,6 +65,7 @@ async fn read_form(
     headers: &HeaderMap,
     body: Body,
 ) -> Result<(Upload, Received), Refusal> {
+    upload::check_form_length(library.ingest(), body.size_hint().lower())?;
     let broken = |error| Refusal::bad(format!("the form cannot be read ({error}): send it again"));
     let kind = headers
         .get(header::CONTENT_TYPE)
@@ -72,12 +73,7 @@ async fn read_form(
     let limits = SizeLimit::new()
         .per_field(FORM_FIELD_BYTES_MAX)
         .for_field("sidecarData", SIDECAR_BYTES_MAX as u64);
-    let whole = library
-        .core()
-        .settings()
-        .limits
-        .upload_bytes_max
-        .saturating_add(2 * SIDECAR_BYTES_MAX as u64);
+    let whole = upload::form_bytes_max(library.ingest());
     let limits =
         Constraints::new().size_limit(limits.for_field("assetData", u64::MAX).whole_stream(whole));
     let boundary = multer::parse_boundary(kind.unwrap_or_default()).map_err(broken)?;

@@ -140,9 +140,6 @@ impl Writing {
         announced: Option<u64>,
         max: u64,
     ) -> FsResult<Self> {
-        if announced > Some(max) {
-            return Err(FsError::TooLarge);
-        }
         let (file, draft) = inbox.draft(&path).await.map_err(fs_error)?;
         Ok(Self {
             inbox,

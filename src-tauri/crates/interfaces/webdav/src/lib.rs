@@ -19,7 +19,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 use std::time::{Duration, SystemTime};
 
-use axum::body::Body;
+use axum::body::{Body, HttpBody};
 use axum::extract::Request;
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::response::{IntoResponse, Response};
@@ -32,12 +32,12 @@ use dav_server::memls::MemLs;
 use kinfolio_api_types::Problem;
 use kinfolio_http_access::client::Client;
 use kinfolio_http_access::{Guard, bearer};
-use kinfolio_library::Library;
 use kinfolio_library::access::Scope;
 use kinfolio_library::catalog::SenderId;
 use kinfolio_library::folder_view::FolderView;
 use kinfolio_library::phones::inbox::Content;
 use kinfolio_library::phones::{self, PhoneError};
+use kinfolio_library::{Library, upload};
 use parking_lot::Mutex;
 
 use tree::{Properties, Tree};
@@ -116,6 +116,7 @@ async fn handle(
     if !sender.may(Scope::Phone) {
         sender.expect(Scope::Read)?;
     }
+    upload::check_length(shared.library.ingest(), announced_file(&request))?;
     let (request, xml) = xml_limits::checked(request).await?;
     let patched_time = windows_time::read(&xml).filter(|_| request.method() == "PROPPATCH");
     let path = DavPath::new(request.uri().path())
@@ -174,6 +175,18 @@ async fn handle(
             .insert(MODIFIED, HeaderValue::from_static("accepted"));
     }
     Ok(response)
+}
+
+/// The length that a request announces for its file, or zero. The Finder announces it in a header of its own.
+fn announced_file(request: &Request) -> u64 {
+    if request.method() != Method::PUT {
+        return 0;
+    }
+    let expected = request.headers().get("x-expected-entity-length");
+    let expected = expected.and_then(|value| value.to_str().ok()?.parse().ok());
+    expected
+        .unwrap_or(0)
+        .max(request.body().size_hint().lower())
 }
 
 fn token(headers: &HeaderMap) -> Option<String> {

@@ -39,7 +39,7 @@ pub(crate) async fn import_archives(
         Problem::bad_request("bad_body", detail)
     })?;
     let origin = super::files::origin(&library, &caller)?;
-    let mut form = FormFiles::new(body, boundary);
+    let mut form = FormFiles::new(&library, body, boundary)?;
     let ingest = library.ingest();
     let mut archives = UploadedArchives::new(ingest);
     while let Some((name, bytes)) = form.next(0).await? {

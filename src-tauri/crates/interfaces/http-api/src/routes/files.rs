@@ -4,7 +4,7 @@ pub(super) mod form;
 
 use std::time::Duration;
 
-use axum::body::{Body, Bytes};
+use axum::body::{Body, Bytes, HttpBody};
 use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode};
 use axum::{Extension, Json};
@@ -203,6 +203,9 @@ async fn store(
     lengths: &[usize],
     body: Body,
 ) -> Result<upload::Uploaded, Problem> {
+    let of_sidecars = lengths.iter().sum::<usize>() as u64;
+    let announced = body.size_hint().lower().saturating_sub(of_sidecars);
+    upload::check_length(library.ingest(), announced)?;
     let mut body = body.into_data_stream().map_err(std::io::Error::other);
     let (beside, begun) = beside(&mut body, lengths).await?;
     let mut bytes = stream::iter(begun.map(Ok)).chain(body);

@@ -132,7 +132,7 @@ pub(crate) async fn upload_details(
     body: Body,
 ) -> Result<axum::Json<UploadDetails>, Problem> {
     let boundary = form::boundary(&headers).ok_or_else(not_understood)?;
-    let mut form = FormFiles::new(body, boundary).without_count_limit();
+    let mut form = FormFiles::new(&library, body, boundary)?.without_count_limit();
     let paths = first_paths(&mut form).await?;
     let ingest = library.ingest();
     let mut lists = DroppedLists::new(ingest).await?;

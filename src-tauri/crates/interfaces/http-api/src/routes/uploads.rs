@@ -1,6 +1,6 @@
 //! Resumable uploads: tus 1.0 with the extensions `creation`, `termination` and `expiration`.
 
-use axum::body::Body;
+use axum::body::{Body, HttpBody};
 use axum::extract::State;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use axum::response::{IntoResponse, Response};
@@ -14,8 +14,8 @@ use kinfolio_api_types::Problem;
 use kinfolio_http_access::Caller;
 use kinfolio_library::Library;
 use kinfolio_library::Origin;
-use kinfolio_library::upload::Upload;
 use kinfolio_library::upload::resumable::{self, Progress, UploadId};
+use kinfolio_library::upload::{self, Upload};
 use serde::Serialize;
 
 use crate::extract::Segment;
@@ -188,6 +188,7 @@ pub(crate) async fn continue_upload(
             detail,
         ));
     }
+    upload::check_length(library.ingest(), body.size_hint().lower())?;
     let bytes = body.into_data_stream().map_err(std::io::Error::other);
     let progress =
         resumable::append(library.ingest(), id, number(&headers, OFFSET)?, bytes).await?;

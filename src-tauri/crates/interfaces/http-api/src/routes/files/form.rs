@@ -4,7 +4,7 @@ use std::io;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-use axum::body::{Body, Bytes};
+use axum::body::{Body, Bytes, HttpBody};
 use axum::http::{HeaderMap, header};
 use futures_util::{Stream, StreamExt, TryStreamExt, stream};
 use kinfolio_api_types::Problem;
@@ -42,7 +42,9 @@ pub(crate) struct FormFiles {
 }
 
 impl FormFiles {
-    pub(crate) fn new(body: Body, boundary: String) -> Self {
+    /// Reads nothing yet. A form that announces more than the limit for uploads is refused.
+    pub(crate) fn new(library: &Library, body: Body, boundary: String) -> Result<Self, Problem> {
+        upload::check_form_length(library.ingest(), body.size_hint().lower())?;
         let unparsed = Arc::new(AtomicUsize::new(0));
         let counted = Arc::clone(&unparsed);
         let pieces = body
@@ -64,12 +66,12 @@ impl FormFiles {
                     }
                 }
             });
-        Self {
+        Ok(Self {
             form: Multipart::new(pieces, boundary),
             unparsed,
             count: 0,
             count_max: FORM_FILES_MAX,
-        }
+        })
     }
 
     /// The same form with any number of files, for a caller that limits them in another way.
@@ -115,7 +117,7 @@ pub(super) async fn store(
     body: Body,
     boundary: String,
 ) -> Result<Vec<Uploaded>, Problem> {
-    let mut form = FormFiles::new(body, boundary);
+    let mut form = FormFiles::new(library, body, boundary)?;
     let mut stored = Vec::new();
     about
         .import
