@@ -43,8 +43,10 @@ pub(crate) struct Libraries {
     by_id: HashMap<String, LibraryEntry>,
     /// The databases and listed photos that cannot be imported, each with the reason.
     pub(crate) rejections: Vec<(String, Message)>,
-    /// The listed photos that are left out because they are not within the imported paths, each with the reason.
+    /// The listed photos that are left out although the source has no file for them, each with the reason.
     pub(crate) elsewhere: Vec<(String, Message)>,
+    /// The listed files that are not within the imported paths, each with its details.
+    pub(crate) outside: Vec<(PathBuf, LibraryEntry)>,
     /// The databases that were opened, so that each is read only once.
     opened: HashSet<PathBuf>,
     /// The libraries of Apple Photos whose database cannot be read.
@@ -203,13 +205,12 @@ impl Libraries {
             .iter()
             .filter_map(|path| fs::canonicalize(path).ok())
             .collect();
-        for (path, _) in self.by_path.drain() {
+        for (path, entry) in self.by_path.drain() {
             if !path.exists() {
                 self.rejections
                     .push((escaped_path(&path), messages::LISTED_MISSING.into()));
             } else if !is_in(&path, &searched) {
-                self.elsewhere
-                    .push((escaped_path(&path), messages::OUTSIDE.into()));
+                self.outside.push((path, entry));
             }
         }
     }

@@ -2,12 +2,14 @@
 //!
 //! A check is a job, like an import, but it only hashes the files and gives each a [`Verdict`]. People format a card
 //! because of the answer, so a record in the ledger is not enough: the check reads this device's copy, and looks for a
-//! second copy (`check/copies.rs`). A file that cannot be read is never called safe.
+//! second copy (`check/copies.rs`). A file that cannot be read is never called safe, and neither is one whose sidecar
+//! has details that the library lacks (`check/details.rs`).
 //!
 //! Pictures, videos and archives count wherever they are, also in the trash or the cache of another program. A `.zip`
 //! or `.tgz` is opened unless it is in the library itself, but archives inside it are not.
 
 mod copies;
+mod details;
 
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -41,7 +43,7 @@ pub enum Verdict {
     Safe,
     /// The household has only one copy that counts now.
     OneCopy,
-    /// The household has no copy of the file, or this device's copy is damaged.
+    /// The household has no copy of the file or lacks some of its details, or this device's copy is damaged.
     Missing,
     /// The file's photo is in the trash.
     Trashed,
@@ -161,12 +163,8 @@ fn run(
     let scratch = ingest.layout().scratch();
     let snapshot = SourceSnapshot::at(paths);
     let note = |path, content| {
-        let (verdict, reason) = match content {
-            Content::Hashed(id, left_out) => decide_verdict(ingest, copies, id, left_out)
-                .unwrap_or_else(|error| (Verdict::Failed, UNREADABLE.with("error", error))),
-            Content::LeftOut(reason) => (Verdict::LeftOut, reason),
-            Content::Unknown(reason) => (Verdict::Failed, with_advice(reason)),
-        };
+        let (verdict, reason) = judge(ingest, copies, content)
+            .unwrap_or_else(|error| (Verdict::Failed, UNREADABLE.with("error", error)));
         publisher.send_modify(|check| check.files[verdict as usize].push(&scratch, (path, reason)));
         if ingest.tasks().closing().is_cancelled() {
             stop.cancel();
@@ -198,6 +196,27 @@ fn run(
             JobState::Done
         }
     });
+}
+
+/// Decides the verdict for one result of the inventory.
+fn judge(ingest: &Ingest, copies: &CurrentCopies, content: Content) -> Result<(Verdict, Message)> {
+    let ((verdict, reason), described) = match content {
+        Content::Hashed(id, left_out, described) => (
+            decide_verdict(ingest, copies, id, left_out)?,
+            Vec::from_iter(described.map(|described| (id, *described))),
+        ),
+        Content::Describes(photos, reason) => ((Verdict::LeftOut, reason), photos),
+        Content::LeftOut(reason) => return Ok((Verdict::LeftOut, reason)),
+        Content::Unknown(reason) => return Ok((Verdict::Failed, with_advice(reason))),
+    };
+    if matches!(verdict, Verdict::Safe | Verdict::OneCopy | Verdict::LeftOut) {
+        for (id, described) in described {
+            if let Some(reason) = details::unread(ingest, id, described)? {
+                return Ok((Verdict::Missing, reason));
+            }
+        }
+    }
+    Ok((verdict, reason))
 }
 
 /// Replaces a reason that says only what is wrong with one that also says what to do before the next check.

@@ -39,6 +39,7 @@ kinfolio_messages::messages! {
     HAS_ONE_COPY_BESIDES = "import.has_one_copy_besides", "it was left in its folder, and the household has only one copy besides: import it as a copy before you delete it";
     COPY_DAMAGED = "import.copy_damaged", "its copy in the library is missing or damaged: import it again";
     NOT_IN_LIBRARY = "import.not_in_library", "it is not in the library: import it";
+    DETAILS_UNREAD = "import.details_unread", "a sidecar or another program's database has details about it that are not in the library: import it again, together with these";
     NO_FILES = "import.no_files", "this folder has no files: connect its disk, or check without it";
     IN_TRASH = "import.in_trash", "its photo is in the trash";
     REPLACED = "import.replaced", "it was tidied up as a copy, and the better photo is safe";

@@ -61,6 +61,7 @@ fn scan(folder: &Path) -> usize {
         }
     };
     let scan = Scan {
+        outside: None,
         store_dirs: [&blobs, &blobs],
         scratch: library.path(),
         stop: &Cancel::new(),

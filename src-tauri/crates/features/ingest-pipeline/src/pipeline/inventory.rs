@@ -4,19 +4,24 @@
 //! People delete files because of this result, so it is stricter than an import. A picture that an import would leave
 //! out, such as one in another program's trash, is hashed all the same. And a file whose content cannot be verified,
 //! such as a placeholder (a sync client's stub for a file in a cloud), is [`Content::Unknown`] and so never safe.
+//!
+//! Sidecars and databases are deleted with their folder. So each file comes with the details that an import would read
+//! from them, and the caller compares these with the library.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use crate::late_json;
+use crate::sidecar_finder::DescribingFiles;
+use kinfolio_formats::details::{Described, LibraryEntry};
 use kinfolio_formats::endings::has_media_name;
-use kinfolio_formats::names::escaped_path;
+use kinfolio_formats::messages::PICASA_TOO_LARGE;
+use kinfolio_formats::names::{escaped, escaped_path};
 use kinfolio_formats::sniff;
 use kinfolio_messages::Message;
 use kinfolio_metadata::{FileHash, Kind};
 use kinfolio_pixels::source::Source;
 use kinfolio_stores::cancel::Cancel;
-use kinfolio_stores::file_check;
+use kinfolio_stores::{file_check, metadata};
 
 use super::Pipeline;
 use super::archives::{self, Unpacked};
@@ -34,8 +39,11 @@ const OTHER_PICTURES: [&str; 10] = [
 #[derive(Debug)]
 pub enum Content {
     /// The file has this hash. If there is a message, the file may be a picture or a video that an import leaves out
-    /// for that reason.
-    Hashed(FileHash, Option<Message>),
+    /// for that reason. The details are those that its sidecars and the databases of other programs give it.
+    Hashed(FileHash, Option<Message>, Option<Box<Described>>),
+    /// The source does not have these photos, but has details about them: in a Takeout's JSON whose photo is in another
+    /// archive, or in a database that lists a photo in another folder. The message says which.
+    Describes(Vec<(FileHash, Described)>, Message),
     /// An import leaves the file out or only reads it, for this reason. Either the file is no picture or video, or the
     /// source only refers to it, by a link or in a database.
     LeftOut(Message),
@@ -60,18 +68,20 @@ impl Pipeline {
             archives::is_takeout(path) || archives::stem(path).is_some() && !is_known(path)
         };
         let emit = |found, unpacked: Option<Unpacked>| {
-            let (path, left_out) = match found {
-                // This is a Takeout's JSON without a photo beside it. The photo is in another archive, and is checked
-                // there.
-                Found::File { path, folder, .. }
-                    if late_json::read(&path, &folder).is_some()
-                        || late_json::is_about_album(&path, &folder)
-                            && late_json::album_title(&path).is_some() =>
-                {
-                    (path, Some(messages::DESCRIBES.into()))
+            let (path, content) = match found {
+                Found::File {
+                    path,
+                    folder,
+                    describing_files,
+                } => {
+                    let content =
+                        self.described_content(&path, &folder, describing_files.as_deref());
+                    (path, content)
                 }
-                Found::File { path, .. } => (path, None),
-                Found::LeftOut { path, reason } => (path, Some(reason)),
+                Found::LeftOut { path, reason } => {
+                    let content = content(&path, Some(reason));
+                    (path, content)
+                }
                 Found::Elsewhere { path, reason } => return each(path, Content::LeftOut(reason)),
                 Found::Rejected { path, reason } if reason != messages::PART_MISSING.into() => {
                     return each(path, Content::Unknown(reason));
@@ -79,12 +89,19 @@ impl Pipeline {
                 // A missing archive of a Takeout is no file that anybody could delete.
                 Found::Rejected { .. } | Found::Folder(_) => return,
             };
-            let content =
-                content(&path, left_out).unwrap_or_else(|error| Content::Unknown(reason(&error)));
             each(
                 escaped_path(unpacked.as_ref().map_or(&path, |file| &file.display_path)),
-                content,
+                content.unwrap_or_else(|error| Content::Unknown(reason(&error))),
             );
+        };
+        let outside = |path: PathBuf, entry| {
+            if !stop.is_cancelled() {
+                let content = self.listed_content(&path, entry);
+                each(
+                    escaped_path(&path),
+                    content.unwrap_or_else(|error| Content::Unknown(reason(&error))),
+                );
+            }
         };
         Scan {
             store_dirs: [self.originals.dir(), self.previews.dir()],
@@ -93,8 +110,89 @@ impl Pipeline {
             downloads_online_files: false,
             should_unpack: &should_unpack,
             emit: &emit,
+            outside: Some(&outside),
         }
         .run(paths)
+    }
+
+    /// Judges a file that an import would read, together with the files that describe it.
+    fn described_content(
+        &self,
+        path: &Path,
+        folder: &str,
+        describing_files: Option<&DescribingFiles>,
+    ) -> io::Result<Content> {
+        let mut photos = self.described_photos(path, folder);
+        photos.extend(self.album_photos(path, folder));
+        if !photos.is_empty() {
+            let photos = photos
+                .into_iter()
+                .map(|(photo, described)| (photo.id, described));
+            return Ok(Content::Describes(
+                photos.collect(),
+                messages::DESCRIBES.into(),
+            ));
+        }
+        let content = content(path, None)?;
+        let (Content::Hashed(id, ..), Some(files)) = (&content, describing_files) else {
+            return Ok(content);
+        };
+        Ok(match self.details(path, files)? {
+            Ok(described) => Content::Hashed(*id, None, Some(Box::new(described))),
+            Err(reason) => Content::Unknown(reason),
+        })
+    }
+
+    /// Judges a file that a database lists, but that is not checked itself.
+    fn listed_content(&self, path: &Path, entry: LibraryEntry) -> io::Result<Content> {
+        if entry.is_deleted || entry == LibraryEntry::default() {
+            return Ok(Content::LeftOut(messages::OUTSIDE.into()));
+        }
+        let files = DescribingFiles {
+            entry: Some(Box::new(entry)),
+            ..DescribingFiles::default()
+        };
+        Ok(match self.described_content(path, "", Some(&files))? {
+            Content::Hashed(id, _, Some(described)) => {
+                Content::Describes(vec![(id, *described)], messages::OUTSIDE.into())
+            }
+            other => other,
+        })
+    }
+
+    /// The details that an import would give the photo at `path`, or the reason why it could not keep all of them.
+    fn details(
+        &self,
+        path: &Path,
+        files: &DescribingFiles,
+    ) -> io::Result<Result<Described, Message>> {
+        let mut sidecars = files.read();
+        // A sidecar is not stored as a file, so one that the ledger cannot keep whole exists nowhere else.
+        if files.xmp.is_some() && sidecars.kept.is_none() && !sidecars.warnings.is_empty() {
+            return Ok(Err(sidecars.warnings.swap_remove(0)));
+        }
+        if let Some(advice) = files
+            .advice
+            .as_ref()
+            .filter(|advice| advice.is(PICASA_TOO_LARGE))
+        {
+            return Ok(Err(advice.clone()));
+        }
+        // The values of two sidecars may contradict each other, and a photo then never gets them all. It is enough that
+        // the ledger has the first one whole, because the second is checked as a file.
+        let has_only_sidecars =
+            files.entry.is_none() && files.json.is_none() && files.picasa.is_none();
+        if files.second_xmp.is_some() && has_only_sidecars {
+            return Ok(Ok(Described {
+                sidecar: sidecars.kept,
+                ..Described::default()
+            }));
+        }
+        let found = fs::metadata(path)?;
+        let name = path.file_name().map(escaped).unwrap_or_default();
+        let dates = self.dates(&name, found.modified().ok());
+        let source = Source::new(path, found.len(), None);
+        Ok(Ok(metadata::duplicate_details(source, &dates, sidecars)))
     }
 }
 
@@ -130,7 +228,7 @@ fn content(path: &Path, left_out: Option<Message>) -> io::Result<Content> {
         } else if is_stored_copy(&fs::canonicalize(path)?, id) {
             Content::Unknown(messages::OWN_COPY.into())
         } else {
-            Content::Hashed(id, left_out)
+            Content::Hashed(id, left_out, None)
         },
     )
 }

@@ -41,6 +41,9 @@ pub(super) struct Scan<'a> {
     pub(super) should_unpack: &'a dyn Fn(&Path) -> bool,
     /// Receives each result. For a file from an archive, the content exists until the [`Unpacked`] is dropped.
     pub(super) emit: &'a dyn Fn(Found, Option<Unpacked>),
+    /// Receives each file that a database lists outside of the scanned paths, with its details. Without it, these files
+    /// are reported as [`Found::Elsewhere`].
+    pub(super) outside: Option<&'a dyn Fn(PathBuf, LibraryEntry)>,
 }
 
 impl Scan<'_> {
@@ -139,6 +142,14 @@ impl Scan<'_> {
         for (path, reason) in libraries.rejections {
             (self.emit)(Found::Rejected { path, reason }, None);
         }
+        for (path, entry) in libraries.outside {
+            match self.outside {
+                Some(outside) => outside(path, entry),
+                None => libraries
+                    .elsewhere
+                    .push((escaped_path(&path), messages::OUTSIDE.into())),
+            }
+        }
         for (path, reason) in libraries.elsewhere {
             (self.emit)(Found::Elsewhere { path, reason }, None);
         }
@@ -215,6 +226,7 @@ mod tests {
                 stop: &Cancel::new(),
                 should_unpack: &|_| false,
                 emit: &emit,
+                outside: None,
             };
             scan.run(vec![source.path().to_owned()]).unwrap();
             assert_eq!(was_rejected.get(), is_rejected, "{name}");

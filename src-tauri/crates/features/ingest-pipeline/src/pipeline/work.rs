@@ -157,6 +157,7 @@ impl Job<'_> {
                         && archives::survey::is_worth_unpacking(path, &self.stop)
             },
             emit: &emit,
+            outside: None,
         };
         if let Err(source) = scan.run(paths) {
             self.fail(OriginalError::store(scratch, source).into());
