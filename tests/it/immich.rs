@@ -1,5 +1,7 @@
 //! Immich's protocol: its real command line, and the calls of its mobile app as its API description gives them.
 
+mod free_up_space;
+
 use std::fs;
 use std::process::Command;
 
@@ -228,6 +230,7 @@ fn the_app_signs_in_backs_up_and_continues_at_another_device() {
         send(&here, "IMG_2.JPG", &gradient(10)).is(200).json(),
         json!({ "id": results[0]["assetId"], "status": "duplicate" })
     );
+    house::settle();
     let synced = sync(&here);
     assert!(
         synced.len() == 2 && synced.iter().any(|asset| asset["id"] == new["id"]),
@@ -253,10 +256,10 @@ fn the_app_signs_in_backs_up_and_continues_at_another_device() {
     );
     home.finds("", 2);
 
-    // Without a majority, and after a new installation.
+    // Without a majority, and after a new installation. The new photo has only one copy, so it is not listed.
     two.kill();
     assert_eq!(send(&here, "IMG_3.JPG", &gradient(160)).status, 201);
-    assert_eq!(sync(&App::sign_in(&one, &token)).len(), 3);
+    assert_eq!(sync(&App::sign_in(&one, &token)).len(), 2);
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! Phones and apps that upload by themselves: the household's switch, the phones' tokens, the addresses at which they
 //! reach the devices, and what they may ask. It knows none of their protocols.
 
+pub mod app_list;
 pub mod inbox;
-pub mod losses;
 pub mod uploads;
 
 use std::net::SocketAddr;

@@ -1,16 +1,10 @@
 //! The stream of changes, from which the app learns what is backed up. A position is a height of the ledger, and the
 //! ledger records which one the app has confirmed. So it can continue at any device.
 //!
-//! The app has one list both for what it need not send and for what it may delete. So a photo is listed as soon as one
-//! device has it. If it were listed only once it is safe, the app would send it with every backup while the other PC is
-//! off. Hidden photos are not listed, so a newly installed app sends them with each backup. A photo that the household
-//! has from elsewhere is sent once more, and is not added twice.
-//!
-//! A lost photo is not reported as deleted, even in the trash, because the phone may have the last copy. The app gets
-//! `SyncResetV1`, reads its list again without that photo, and sends the photo with its next backup. The ledger records
-//! this, so one loss causes one reset, at whichever device the app asks. It does not record that a purged photo was
-//! lost, so that purge is reported like any other. Only a sign-in that was reset for this loss before the purge is not
-//! told, and a later sign-in is.
+//! The app has one list both for what it need not send and for what it may delete. `library/phones/app_list.rs` decides
+//! which photos are on it, and when the app gets `SyncResetV1` to read it again. Hidden photos are not listed, so a newly
+//! installed app sends them with each backup. A photo that the household has from elsewhere is sent once more, and is
+//! not added twice.
 
 use axum::Json;
 use axum::body::Body;
@@ -19,7 +13,7 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::{StreamExt, stream};
 use kinfolio_library::catalog::SenderId;
-use kinfolio_library::phones::losses::AppSession;
+use kinfolio_library::phones::app_list::AppSession;
 use kinfolio_library::phones::uploads::{self, Changes};
 use kinfolio_library::{Library, LibraryError};
 use serde::Deserialize;
@@ -73,7 +67,7 @@ pub(crate) async fn stream(
         if app.needs_reset(&library).await? {
             return Ok(answer(line(RESET, 0, &json!({})).into()));
         }
-        app.note_returned_photos(&library).await?;
+        app.note_safe_photos(&library).await?;
     }
     let user = account::about(&library, sender);
     let mut first: String = USERS

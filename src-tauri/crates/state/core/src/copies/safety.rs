@@ -53,6 +53,17 @@ pub struct CopyHolders {
     now_ms: i64,
 }
 
+/// Why a backup's folder is no second copy of some of this device's photos.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SharedDisk {
+    /// It is on the library's physical disk.
+    Library,
+    /// It is on the physical disk of a folder in place.
+    Folders,
+    /// The system cannot tell whether it is on one of these.
+    Unknown,
+}
+
 /// The verified copies of an original, each with the time of its last check in Unix milliseconds.
 #[derive(Clone, Debug)]
 pub struct Copies {
@@ -171,6 +182,11 @@ impl CopyHolders {
             devices: self.members.iter().map(|member| member.id).collect(),
             ..self
         }
+    }
+
+    /// Whether the household has a backup or a second device, so that a photo can get a second copy.
+    pub fn has_second_holder(&self) -> bool {
+        !self.backups.is_empty() || self.members.len() > 1
     }
 
     /// The copies of one original. What the catalogue records about this device is checked against the disk, and a
