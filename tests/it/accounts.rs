@@ -73,7 +73,7 @@ fn system_a_library_created_in_an_existing_folder_is_private() {
     expect_unreadable(&second);
 
     let url = format!("file://{}", bucket.display());
-    first.json(["household", "--bucket", &url]);
+    first.json(["household", "--encrypt-bucket", "no", "--bucket", &url]);
     house::settle();
     let told = node.client().get("/api/v1/tasks").json()["bucket"].take();
     assert_eq!([&told["originals"], &told["blocks_behind"]], [1, 0]);

@@ -86,10 +86,9 @@ fn system_the_command_takes_relative_paths_and_warns_of_the_librarys_disk() {
         format!("file://{}", home.folder("usb").display())
     );
     assert!(near.stderr.contains("same disk"), "{near:?}");
-    assert_eq!(
-        set(other_disk.path().to_str().unwrap()).succeeded().stderr,
-        ""
-    );
+    let far = set(other_disk.path().to_str().unwrap()).succeeded();
+    assert!(!far.stderr.contains("kinfolio: "), "{far:?}");
+    assert!(far.stderr.contains("kinfolio-key1"), "{far:?}");
     for mistake in ["off", "s3:/photos", ""] {
         assert!(set(mistake).stderr.contains("not valid"), "{mistake}");
     }

@@ -294,7 +294,7 @@ fn a_lone_copied_or_rolled_back_folder_waits_for_confirmation() {
         "it has what it lacked"
     );
     assert_eq!(write(&node, "put-back")["state"], "pending");
-    home.run(["devices", "recover"]).succeeded();
+    home.run(["devices", "recover", "--yes"]).succeeded();
     house::settle();
     let told = ledger(&node);
     assert_eq!(told["standing"], "good");

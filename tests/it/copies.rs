@@ -70,7 +70,7 @@ fn a_silently_lost_peer_copy_is_repaired_before_the_local_copy_is_dropped() {
     let ids: Vec<_> = originals.keys().collect();
     fs::remove_file(second.blob(ids[0])).unwrap();
     flip(&second.blob(ids[1]));
-    first.json(["household", "--placement", "Here=on-demand"]);
+    first.json(["household", "--placement", "Here=on-demand", "--yes"]);
     house::advance(seconds(5));
     assert_eq!(kept(&first, &originals), 0, "nothing is kept here");
     assert!(whole(&second.root().join("blobs"), &originals));
@@ -95,7 +95,7 @@ fn a_silently_lost_bucket_copy_is_uploaded_again_before_the_local_copy_is_droppe
     // A bucket that is not there confirms nothing, and has lost nothing.
     let away = home.folder("away");
     fs::rename(&folder, &away).unwrap();
-    home.json(["household", "--placement", "Here=on-demand"]);
+    home.json(["household", "--placement", "Here=on-demand", "--yes"]);
     house::settle();
     assert!(
         logs(&home).contains("originals stay here"),
@@ -146,13 +146,13 @@ fn an_unrepairable_copy_does_not_count_until_it_is_intact_again() {
 #[test]
 fn originals_lost_with_their_only_holder_are_reported_and_restored_by_reimport() {
     let [(home, node), (laptop, other)] = Household::two();
-    home.json(["household", "--placement", "Here=on-demand"]);
+    home.json(["household", "--placement", "Here=on-demand", "--yes"]);
     let originals = import(&laptop, 3);
     let client = node.client();
     let lost = || client.get("/api/v1/ledger").is(200).json()["lost"].as_u64();
     all_have(&[&node], &originals, 1);
     assert_eq!(lost(), Some(0));
-    home.run(["devices", "remove", "Laptop"]).succeeded();
+    home.run(["devices", "remove", "Laptop", "--yes"]).succeeded();
     other.kill();
     house::settle();
     assert_eq!(lost(), Some(3));

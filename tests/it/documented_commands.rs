@@ -141,6 +141,7 @@ fn system_every_command_in_the_docs_works() {
             .replace("/mnt/usb", &usb.to_string_lossy())
             .replace("/media/disk", &usb.to_string_lossy())
             .replace("near:37.0,25.4,20km", "has:gps")
+            .replace("--placement", "--yes --placement")
             .replace("kinfolio1…", &invitation);
         let word = line.split_whitespace().nth(1).unwrap_or_default();
         match line.split_whitespace().next() {

@@ -56,7 +56,7 @@ fn with_long_history() -> Household {
     let backup = home.folder("backup");
     fs::create_dir(&backup).unwrap();
     let url = format!("file://{}", backup.display());
-    home.json(["household", "--bucket", &url]);
+    home.json(["household", "--encrypt-bucket", "no", "--bucket", &url]);
     house::settle();
     let told = home.ask_node("/api/v1/tasks")["bucket"].clone();
     assert_eq!(told["originals"], 1);

@@ -121,15 +121,15 @@ fn used_or_altered_invitations_and_removed_devices_are_rejected() {
         .find(|one| one["name"] == "Second")
         .map(|one| one["id"].as_str().unwrap().to_owned())
         .unwrap();
-    let nobody = first.run(["devices", "remove", "ffffffff"]);
+    let nobody = first.run(["devices", "remove", "ffffffff", "--yes"]);
     assert_eq!(nobody.code, Some(1), "{}", nobody.stderr);
-    first.run(["devices", "remove", &id]).succeeded();
+    first.run(["devices", "remove", &id, "--yes"]).succeeded();
     assert_eq!(
         first.json(["devices"])["devices"].as_array().unwrap().len(),
         1
     );
     let mine = first.json(["status"])["device"]["id"].clone();
-    let last = first.run(["devices", "remove", mine.as_str().unwrap()]);
+    let last = first.run(["devices", "remove", mine.as_str().unwrap(), "--yes"]);
     assert_eq!(last.code, Some(1));
     assert!(
         last.stderr.contains("only device that votes"),

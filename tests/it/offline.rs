@@ -348,7 +348,7 @@ fn a_device_continues_after_losing_the_other_device() {
     let other = json!({ "household": "Another" });
     let refused = here.send("POST", "/api/v1/devices/recover", &other);
     assert_eq!(refused.is(400).json()["code"], "other_household");
-    let begun = couple.homes[0].json(["devices", "recover"]);
+    let begun = couple.homes[0].json(["devices", "recover", "--yes"]);
     assert_eq!(begun["epoch"].as_str().map(str::len), Some(64), "{begun}");
     shows(&here, &ours, "state", &json!("committed"));
     let alone = change(&here, &old, &json!({ "rating": 4 }));
@@ -398,7 +398,7 @@ fn a_user_chooses_which_of_two_diverged_devices_follows_the_other() {
     shows(&there, &old, "state", &json!("committed"));
     first.kill();
     house::advance(seconds(5));
-    couple.homes[1].run(["devices", "recover"]).succeeded();
+    couple.homes[1].run(["devices", "recover", "--yes"]).succeeded();
     let theirs = upload(&there, "theirs");
     assert_eq!(theirs["state"], "committed");
     let theirs = theirs["id"].as_str().unwrap().to_owned();
@@ -406,7 +406,7 @@ fn a_user_chooses_which_of_two_diverged_devices_follows_the_other() {
 
     let first = couple.serve(0);
     let here = first.client();
-    couple.homes[0].json(["devices", "recover"]);
+    couple.homes[0].json(["devices", "recover", "--yes"]);
     let ours = upload(&here, "ours");
     assert_eq!(ours["state"], "committed");
     let ours = ours["id"].as_str().unwrap().to_owned();

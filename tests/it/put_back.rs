@@ -50,7 +50,7 @@ fn system_a_library_continues_after_a_backup_is_copied_over_it_while_it_runs() {
     );
     let status = home.json(["status"]);
     assert_eq!(status["standing"], json!("healing"));
-    home.json(["devices", "recover"]);
+    home.json(["devices", "recover", "--yes"]);
     home.json(["edit", &id, "--caption", "after"]);
     house::settle();
     assert_eq!(caption(&node, &id), "after");

@@ -30,7 +30,7 @@ fn back_up_to(home: &Household, folder: &Path) {
     fs::create_dir(folder).unwrap();
     home.run([
         "household",
-        "--bucket",
+        "--encrypt-bucket", "no", "--bucket",
         &format!("file://{}", folder.display()),
     ])
     .succeeded();
@@ -75,7 +75,7 @@ fn system_only_a_backup_on_another_file_system_makes_a_photo_safe() {
             .stdout
             .contains("the library's own disk")
     );
-    home.run(["household", "--bucket", &cloud.url("home")])
+    home.run(["household", "--encrypt-bucket", "no", "--bucket", &cloud.url("home")])
         .succeeded();
     expect_safety(&home, &node, [1, 0, 1]);
     import(&node, 2);
@@ -200,12 +200,11 @@ fn a_phone_is_asked_again_for_a_photo_whose_only_copy_is_gone() {
     assert!(send(&at_laptop), "the laptop takes the photo");
     let id = import(&other, 1);
     house::settle();
-    let asset = synced(&phone, "AssetV2").expect("the photo is listed");
-    let sha1 = &asset["data"]["checksum"];
+    let sha1 = &home.json(["show", &id])["sha1"];
     assert_eq!(
         answers(&phone, &id, sha1),
-        [true; 4],
-        "all say that it is there"
+        [true, true, true, false],
+        "it is there, but the Immich app must not free it"
     );
 
     other.kill();

@@ -29,7 +29,7 @@ fn with_missing_bucket() -> (Household, Node, std::path::PathBuf, String) {
     import(&home, "photos", 3);
     let folder = home.folder("bucket");
     let address = format!("file://{}", folder.display());
-    home.json(["household", "--bucket", &address]);
+    home.json(["household", "--encrypt-bucket", "no", "--bucket", &address]);
     (home, node, folder, address)
 }
 

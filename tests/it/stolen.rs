@@ -162,7 +162,7 @@ fn a_plain_removal_revokes_and_lists_only_the_tokens_of_that_device() {
     node.client()
         .ask("DELETE", &format!("{here}?stolen=true"), &[], b"")
         .is_problem(409, "not_another_device");
-    let said = home.run(["devices", "remove", "Laptop"]).succeeded().stdout;
+    let said = home.run(["devices", "remove", "Laptop", "--yes"]).succeeded().stdout;
     assert!(said.ends_with("tokens and phones: Frame\n"), "{said}");
     assert_eq!(
         [accepts(&node, &theirs), accepts(&node, &ours)],
@@ -251,7 +251,7 @@ fn a_stolen_laptop_gets_nothing_new_and_a_device_that_was_off_goes_on() {
     shows(&home, "/api/v1/ledger", "quorum", false);
     let _ = home.run(STOLEN).exited(3);
     assert!(!accepts(&node, &theirs) && !opens_link(&node));
-    home.json(["devices", "recover"]);
+    home.json(["devices", "recover", "--yes"]);
     shows(&home, THEFT, "removing", false);
     let id = home.ask_node(THEFT)["id"].as_str().unwrap().to_owned();
     let again = format!("/api/v1/devices/{id}?stolen=true");
@@ -323,7 +323,7 @@ fn a_second_stolen_device_can_be_reported_after_the_pc_has_gone_on_alone() {
     three.kill(2);
     house::advance(seconds(30));
     let home = &three.homes[0];
-    home.json(["devices", "recover"]);
+    home.json(["devices", "recover", "--yes"]);
     home.json(["devices", "remove", "NAS", "--gone", "--yes"]);
     home.json(STOLEN);
     let former = home.ask_node(THEFT)["former"].clone();
@@ -355,7 +355,7 @@ fn secrets_that_only_a_device_that_was_off_shares_with_the_laptop_are_replaced_w
         .is(204);
     three.kill(1);
     three.kill(2);
-    three.homes[0].json(["devices", "recover"]);
+    three.homes[0].json(["devices", "recover", "--yes"]);
     assert_eq!(three.homes[0].json(STOLEN)["needs_password"], false);
     three.start(0);
     three.start(2);

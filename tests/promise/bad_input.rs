@@ -104,7 +104,7 @@ fn system_a_library_copied_during_an_import_continues_and_the_copy_is_detected()
     let node = home.serve();
     if ledger(&node)["standing"] == "healing" {
         says(&home, &["copied", "kinfolio devices recover"]);
-        home.run(["devices", "recover"]).succeeded();
+        home.run(["devices", "recover", "--yes"]).succeeded();
     }
     is_well(&node);
     for album in [&before, &meanwhile, &after] {
@@ -231,7 +231,7 @@ fn an_old_backup_copied_over_the_only_library_needs_confirmation_and_is_complete
     );
     old.is_at(&node.client());
     new.is_at(&node.client());
-    home.run(["devices", "recover"]).succeeded();
+    home.run(["devices", "recover", "--yes"]).succeeded();
     is_well(&node);
     old.is_at(&node.client());
     new.is_at(&node.client());

@@ -99,7 +99,7 @@ impl Scene for SharingFamily {
             fs::create_dir(home.folder(folder)).unwrap();
         }
         ran(home
-            .command(["household", "--bucket"])
+            .command(["household", "--encrypt-bucket", "no", "--bucket"])
             .arg(home.folder("backup")))
         .succeeded();
         ran(home

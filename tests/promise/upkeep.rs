@@ -97,7 +97,7 @@ impl World {
         self.check();
         self.leave_alone(at);
         let fork = self.devices[at].ledger()["height"].as_u64()?;
-        let done = self.devices[at].home.run(["devices", "recover"]);
+        let done = self.devices[at].home.run(["devices", "recover", "--yes"]);
         if done.code == Some(0) {
             // The other device may have decided its edit alone, as the only voter after an earlier recovery.
             for photo in &mut self.photos {

@@ -33,7 +33,7 @@ fn other_library(name: &str) -> Household {
     let home = Household::nowhere().on_another_machine();
     FOURTH.unpack_from("other-libraries.tar.gz", name, &home.folder(""));
     std::fs::rename(home.folder(name), home.root()).unwrap();
-    home.run(["devices", "recover"]).succeeded();
+    home.run(["devices", "recover", "--yes"]).succeeded();
     home
 }
 

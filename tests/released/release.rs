@@ -209,7 +209,7 @@ impl Release {
     /// The same after what people do once they have moved it: it takes changes, and finds its file in place.
     pub fn recovered(&self) -> Household {
         let home = self.stored();
-        home.run(["devices", "recover"]).succeeded();
+        home.run(["devices", "recover", "--yes"]).succeeded();
         if self.in_place.is_some() {
             let mut import = home.command(["import", "--in-place"]);
             ran(import.arg(home.folder("in-place"))).succeeded();

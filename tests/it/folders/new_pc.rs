@@ -198,7 +198,7 @@ fn no_room_is_freed_without_a_backup_on_another_disk() {
     assert!(refused.stderr.contains("is not finished"), "{refused:?}");
     let beside = family.disk.root().join("Backup");
     fs::create_dir(&beside).unwrap();
-    ran(family.pc.command(["household", "--bucket"]).arg(beside)).succeeded();
+    ran(family.pc.command(["household", "--encrypt-bucket", "no", "--bucket"]).arg(beside)).succeeded();
     wait();
     assert_eq!(family.folders()[0]["spare_copies"], 0);
     family.answer("free-room", "Photos", None).succeeded();
@@ -365,7 +365,7 @@ fn no_room_is_freed_when_the_disk_with_folder_and_backup_gets_another_letter() {
     fs::create_dir(root.join("Kinfolio Backup")).unwrap();
     let node = pc.serve();
     ran(pc
-        .command(["household", "--bucket"])
+        .command(["household", "--encrypt-bucket", "no", "--bucket"])
         .arg(root.join("Kinfolio Backup")))
     .succeeded();
     ran(pc.command(["import"]).arg(root.join("Photos"))).succeeded();

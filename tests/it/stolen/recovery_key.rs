@@ -157,9 +157,9 @@ fn two_devices_that_each_go_on_alone_end_with_a_key_that_opens_what_both_have_st
         backed_up(device, 0);
     }
     nodes.into_iter().flatten().for_each(Node::kill);
-    nas.json(["devices", "recover"]);
+    nas.json(["devices", "recover", "--yes"]);
     let node = home.serve();
-    home.json(["devices", "recover"]);
+    home.json(["devices", "recover", "--yes"]);
     home.json(STOLEN);
     add(&home, 1);
     node.kill();

@@ -100,7 +100,7 @@ fn three_with_a_purge_by_the_thief(recovers: bool) -> (Three, PathBuf) {
     three.start(1);
     let laptop = &three.homes[1];
     if recovers {
-        laptop.run(["devices", "recover"]).succeeded();
+        laptop.run(["devices", "recover", "--yes"]).succeeded();
     }
     let found = laptop.json(["search", ""]);
     let photo = found["photos"][0]["id"].as_str().unwrap();

@@ -7,7 +7,7 @@
   import BackupDisks from './BackupDisks.svelte';
   import BackupRefused from './BackupRefused.svelte';
   import BackupTest from './BackupTest.svelte';
-  import { isFolder, isNewDisk, isOwn, isShared, standing } from './backup';
+  import { isFolder, isNewDisk, isOwn, isShared, standing, sharedDiskAdvice } from './backup';
   import './card.css';
   import CloudRemarks from './CloudRemarks.svelte';
   import { ago } from './device';
@@ -39,9 +39,10 @@
   /** Not shown as a number, because it includes bookkeeping. */
   const lacksChanges = $derived(Boolean(bucket.changes_behind) || Boolean(bucket.blocks_behind));
   const isUnchecked = $derived(!lacksChanges && bucket.blocks_behind !== 0);
+  const sharedDisk = $derived(sharedDiskAdvice(bucket));
   const shown = $derived.by(() => {
     if (bucket.disconnected && !bucket.leaves_out_history) return 'away';
-    return stands === 'well' && bucket.on_library_disk ? 'same-disk' : stands;
+    return stands === 'well' && sharedDisk ? 'same-disk' : stands;
   });
   /** Whether there is a `trouble` that the rest of the card does not explain. */
   const hasFault = $derived(
@@ -92,8 +93,8 @@
       {:else if hasFault}
         <p class="trouble" role="alert" dir="auto">{shownTrouble(bucket)}</p>
       {/if}
-      {#if bucket.on_library_disk}
-        <p class="trouble" data-testid="bucket-same-disk">{t('advice.same_disk')}</p>
+      {#if sharedDisk}
+        <p class="trouble" data-testid="bucket-same-disk">{t(sharedDisk)}</p>
       {/if}
       {#if isOwn(shared, bucket)}
         <p class="trouble">{t('bucket.own')}</p>

@@ -3,6 +3,7 @@
   import { getConnection, getHousehold } from '../app/parts';
   import { codeOf } from '../backend/backend';
   import type { HouseholdSettings, HouseholdSettingsChange, Remark } from '../backend/types';
+  import Confirm from '../design/Confirm.svelte';
   import Dialog from '../design/Dialog.svelte';
   import IndefiniteProgress from '../design/IndefiniteProgress.svelte';
   import { t, texts } from '../i18n/i18n';
@@ -33,7 +34,10 @@
   let canVote = $state(false);
   let remarks = $state.raw<Remark[]>();
   const wasEncrypted = untrack(() => before !== '' && shared.bucket_encrypted);
-  let encrypted = $state(before === '' || wasEncrypted);
+  /** What the person has chosen. Until then, each new place is encrypted, and the present one stays as it is. */
+  let chosen = $state<boolean>();
+  const encrypted = $derived(chosen ?? (before === '' || form.value.bucket !== before || wasEncrypted));
+  let isLeaving = $state(false);
   let hasKey = $state(false);
   let keyShown = $state(false);
   let busy = $state(false);
@@ -68,10 +72,9 @@
     try {
       const location = form.value;
       const prepare = (given?: string) => backend.backup.prepare(location, given);
-      if (update.bucket !== null) ({ can_vote: canVote, remarks } = await token.with(prepare));
+      ({ can_vote: canVote, remarks } = await token.with(prepare));
       const state = await settings.change(update, token);
       saved = state === 'pending' ? 'only here' : 'in force';
-      if (update.bucket === null) onclose();
     } catch (error) {
       fault = form.why(error) ?? t('bucket.wrong', { reason: whyNot(error) });
       unfit = ['bucket_plain', 'bucket_encrypted'].includes(codeOf(error));
@@ -79,6 +82,11 @@
     } finally {
       busy = false;
     }
+  }
+
+  async function leave() {
+    await settings.change({ bucket: null }, token);
+    onclose();
   }
 
   function onsubmit(event: SubmitEvent) {
@@ -103,7 +111,7 @@
         <input
           type="checkbox"
           name="encrypted"
-          bind:checked={encrypted}
+          bind:checked={() => encrypted, (is) => (chosen = is)}
           disabled={busy}
           onchange={() => (fault = null)}
         />
@@ -134,7 +142,7 @@
             type="button"
             data-testid="bucket-none"
             disabled={busy}
-            onclick={() => save({ bucket: null })}
+            onclick={() => (isLeaving = true)}
           >
             {t('bucket.leave')}
           </button>
@@ -177,6 +185,18 @@
     </div>
   {/if}
 </Dialog>
+{#if isLeaving}
+  <Confirm
+    testid="bucket-leave"
+    title={t('bucket.leave.title')}
+    go={t('bucket.leave.go')}
+    act={leave}
+    why={(error) => t('bucket.wrong', { reason: whyNot(error) })}
+    onclose={() => (isLeaving = false)}
+  >
+    <p>{t('bucket.leave.meaning')}</p>
+  </Confirm>
+{/if}
 {#if keyShown}
   <RecoveryKeyDialog
     household={shared.household}

@@ -27,7 +27,7 @@
   let disks = $state.raw<BackupFolder[]>();
   /** The folder that is open in a browser, which has no chooser for the folders of another machine. */
   let opened = $state.raw<BackupFolder>();
-  let isOnLibraryDisk = $state(false);
+  let sharedDisk = $state<BackupFolder['shared_disk']>();
 
   const describe = (folder: string) => token.with((given) => backup.folder(folder, given));
   const list = () => listing.run(async () => void (disks = await token.with(backup.disks)), messageOf);
@@ -42,7 +42,7 @@
     if (restoring || !disks) return;
     const timer = setTimeout(async () => {
       const folder = typed ? await describe(typed.trim()).catch(() => null) : null;
-      if (typed === path) isOnLibraryDisk = folder?.on_library_disk ?? false;
+      if (typed === path) sharedDisk = folder?.shared_disk;
     }, TYPING_MS);
     return () => clearTimeout(timer);
   });
@@ -121,8 +121,8 @@
   >
 </div>
 {#if fault}<p class="fault" role="alert">{texts.capitalised(fault)}</p>{/if}
-{#if isOnLibraryDisk}<p class="warning" role="alert" data-testid="location-same-disk">
-    {t('location.same.disk')}
+{#if sharedDisk}<p class="warning" role="alert" data-testid="location-same-disk">
+    {t(sharedDisk === 'unknown' ? 'advice.unknown_disk' : 'location.same.disk')}
   </p>{/if}
 
 <style>

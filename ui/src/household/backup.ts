@@ -27,6 +27,12 @@ export function standing(backup: BackupState): BackupStanding {
   return behind > 0 || waiting > 0 ? 'behind' : 'well';
 }
 
+/** The text that says why the backup's folder is no second copy. Null if it is one. */
+export function sharedDiskAdvice({ shared_disk, on_library_disk }: BackupState) {
+  if (shared_disk === 'unknown') return 'advice.unknown_disk';
+  return shared_disk || on_library_disk ? 'advice.same_disk' : null;
+}
+
 /** Whether its `trouble` only tells that another PC goes on separately. The backup still works for both. */
 export function isShared({ trouble_code }: BackupState): boolean {
   return trouble_code === 'two_ledgers';

@@ -187,14 +187,30 @@ describe('the bucket', () => {
     expect(screen.getByLabelText<HTMLInputElement>('Backup folder').value).toBe('s3://away');
   });
 
-  it('is removed without deleting data', async () => {
+  it('is encrypted in a new place, although the present one is not', async () => {
+    await openHousehold();
+    await setBackup('s3://home');
+    await fireEvent.click(await screen.findByTestId('bucket-done'));
+    await fireEvent.click(screen.getByTestId('change-bucket'));
+    const box = screen.getByRole<HTMLInputElement>('checkbox', { name: /^Encrypt/ });
+    expect(box.checked).toBe(false);
+    await fireEvent.input(screen.getByLabelText('Bucket name'), { target: { value: 'other' } });
+    expect(box.checked).toBe(true);
+    expect(screen.getByTestId('bucket-save')).toHaveProperty('disabled', true);
+  });
+
+  it('is switched off only after a question, and without deleting data', async () => {
     await openHousehold();
     await setBackup('s3://home');
     await fireEvent.click(await screen.findByTestId('bucket-done'));
     await fireEvent.click(screen.getByTestId('change-bucket'));
     expect(screen.getByTestId('bucket-dialog').textContent).toContain('nothing is deleted');
     backupAfterSave(null);
+    backend.changeHouseholdSettings.mockClear();
     await fireEvent.click(screen.getByTestId('bucket-none'));
+    expect((await screen.findByTestId('bucket-leave')).textContent).toContain('no longer count');
+    expect(backend.changeHouseholdSettings).not.toHaveBeenCalled();
+    await fireEvent.click(screen.getByTestId('bucket-leave-go'));
     await waitFor(() => expect(screen.queryByTestId('bucket-dialog')).toBeNull());
     await expectSaved({ bucket: null });
     expect(screen.queryByTestId('bucket-card')).toBeNull();
@@ -227,7 +243,7 @@ describe('the place of the backup', () => {
     await click('change-bucket');
     backend.backup.folder.mockImplementation(async (path) => ({
       ...aFolder(path),
-      on_library_disk: path.startsWith('/home'),
+      shared_disk: path.startsWith('/home') ? 'library' : null,
     }));
     backupAfterSave('/media/USB/Kinfolio Backup');
     await click('location-choose');

@@ -4,6 +4,7 @@
   import type { Photo } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { ago, shortName } from '../household/device';
+  import { sharedDiskAdvice } from '../household/backup';
   import { t, texts } from '../i18n/i18n';
   import { holders, NAME_MAX, nameOf } from './replicas';
 
@@ -31,7 +32,8 @@
     if (held.length === 0) return t('where.lost');
     if (held.length === 1)
       return `${t('where.lone')} ${t(bucket ? 'where.lone.household' : 'where.lone.advice')}`;
-    return bucket?.on_library_disk && held.every(({ is }) => is !== 'device') ? t('advice.same_disk') : null;
+    const advice = bucket?.on_library_disk ? sharedDiskAdvice(bucket) : null;
+    return advice && held.every(({ is }) => is !== 'device') ? t(advice) : null;
   });
 
   const adder = $derived(nameOf(photo.added_by, connection.ledger));

@@ -17,23 +17,46 @@ use crate::credentials::connect;
 use crate::error::BackupError;
 use crate::local::FoundFolder;
 use crate::marker::placeholder;
+use crate::setup::expect_outside_library;
 
 /// How long this module waits for a backup to answer. After that, the choice is accepted without a check.
 const ANSWER_TIME_MAX: Duration = Duration::from_secs(5);
 
-/// Rejects a backup that should be encrypted but holds unencrypted data, or the other way round. A backup that cannot
-/// be reached is accepted, and the status reports its problems later.
-pub async fn check_encryption(backup: &Backup, address: &str, encrypted: bool) -> Result<()> {
-    let Ok(store) = connect(backup.layout().root(), address) else {
+/// Checks the backup that a change of the settings results in, and decides its encryption if the change leaves that
+/// open. A backup that cannot be reached is accepted, and the status reports its problems later.
+///
+/// # Errors
+/// The folder is inside the library. Or the backup should be encrypted but holds unencrypted data, or the other way
+/// round.
+pub async fn complete(backup: &Backup, change: &mut SettingsChange) -> Result<()> {
+    if change.backup.is_none() && change.backup_encrypted.is_none() {
+        return Ok(());
+    }
+    let before = settings(backup);
+    let Some(address) = change.backup.clone().unwrap_or(before.backup.clone()) else {
         return Ok(());
     };
-    match tokio::time::timeout(ANSWER_TIME_MAX, store.contents()).await {
-        Ok(Ok(contents)) => match store.encryption_mismatch(contents, encrypted) {
-            Some(encryption_mismatch) => Err(store_error(encryption_mismatch)),
-            None => Ok(()),
-        },
-        Ok(Err(_)) | Err(_) => Ok(()),
+    let root = backup.layout().root();
+    let is_other = before.backup.as_ref() != Some(&address);
+    if is_other {
+        expect_outside_library(root, &address)?;
     }
+    let look = async {
+        let store = connect(root, &address).ok()?;
+        let contents = tokio::time::timeout(ANSWER_TIME_MAX, store.contents()).await;
+        Some((contents.ok()?.ok()?, store))
+    };
+    let found = look.await;
+    let by_default = match &found {
+        Some((Contents::Encrypted, _)) => true,
+        // An existing backup goes on as it is. But a household that encrypts does not stop unless somebody says so.
+        Some((Contents::Plain, _)) => before.backup_encrypted,
+        Some((Contents::Nothing, _)) | None => is_other || before.backup_encrypted,
+    };
+    let is_encrypted = *change.backup_encrypted.get_or_insert(by_default);
+    let mismatch =
+        found.and_then(|(contents, store)| store.encryption_mismatch(contents, is_encrypted));
+    mismatch.map_or(Ok(()), |mismatch| Err(store_error(mismatch)))
 }
 
 /// Brings a backup's address into its normal form.
@@ -59,7 +82,10 @@ pub async fn record(backup: &Backup, change: SettingsChange) -> Result<CommitSta
         .filter(|chosen| **chosen != settings(backup).backup);
     if let Some(new_backup) = new_backup {
         // The person means the new path as it is on this device, so the folder that was found last must not replace it.
-        local.update(|local| local.folder = None)?;
+        local.update(|local| {
+            local.folder = None;
+            local.beside.clear();
+        })?;
         if let Some(address) = new_backup {
             claim_folder(backup, address).await?;
         }

@@ -12,6 +12,11 @@ pub enum BackupError {
     /// An invalid backup address.
     #[error(transparent)]
     BadAddress(BackupStoreError),
+    /// The chosen folder is inside the library's folder.
+    #[error(
+        "this folder is inside the library, so a backup there would be lost with it: choose a folder on another disk"
+    )]
+    InsideLibrary,
     /// No backup is configured.
     #[error("the household has no backup: set one up with `kinfolio household --bucket URL`")]
     NoBackup,
@@ -54,6 +59,7 @@ impl FeatureError for BackupError {
     fn code(&self) -> Code {
         match self {
             Self::BadAddress(_) => Code::BadInput("bad_setting"),
+            Self::InsideLibrary => Code::BadInput("bucket_in_library"),
             Self::Task(_) => Code::Internal,
             Self::NoBackup => Code::Conflict("no_bucket"),
             Self::OtherBackupVotes { .. } => Code::Conflict("other_bucket_votes"),

@@ -8,7 +8,8 @@ use std::path::{Component, Path, PathBuf};
 use std::time::Duration;
 
 use kinfolio_backup_store::{Address, BackupStore};
-use kinfolio_common::platform::{self, is_same_file_system};
+use kinfolio_catalog::FolderId;
+use kinfolio_common::platform::{self, DiskRelation, compare_disks, is_same_file_system};
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
@@ -39,6 +40,8 @@ pub(crate) struct Local {
     /// The addresses at which this device has seen a marker or left a placeholder (the empty file that identifies a
     /// newly chosen folder). An empty folder there is refused.
     pub(crate) claimed: BTreeSet<String>,
+    /// The folders in place that may have been on the backup's physical disk when both were last connected.
+    pub(crate) beside: BTreeSet<FolderId>,
     /// The keys of the waiting work and held changes about which nobody wants to be asked again.
     pub(crate) dismissed: BTreeSet<String>,
     /// The address and encryption of the backup that this device was restored from, while the settings lack them.
@@ -58,8 +61,11 @@ pub(crate) struct FoundFolder {
     known_at: Option<String>,
     /// The id that the operating system gives the disk.
     pub(crate) disk: Option<String>,
-    /// Whether the folder is on the file system of the library's originals.
+    /// Whether the folder is on the physical disk of the library's originals, or may be.
     pub(crate) is_on_own_disk: bool,
+    /// Whether that is only assumed, because the system cannot tell.
+    #[serde(default)]
+    pub(crate) is_disk_unknown: bool,
     /// The library's folder at that time. It is only compared, to notice that the library was moved.
     library: Option<String>,
     /// Where the backup's disk was mounted. It is only compared, to tell a disk from an empty mount point.
@@ -70,12 +76,14 @@ impl FoundFolder {
     /// Describes the folder of `store`. `None` for a cloud. `root` is the library's folder. It blocks.
     pub(crate) fn new(setting: &str, store: &BackupStore, root: &Path) -> Option<Self> {
         let folder = store.folder()?;
+        let relation = compare_with_originals(folder, root);
         Some(Self {
             setting: setting.to_owned(),
             address: address_of(&store.local_name()).to_owned(),
             known_at: Some(address_of(&store.to_string()).to_owned()),
             disk: disk_id(folder),
-            is_on_own_disk: is_on_originals_disk(folder, root),
+            is_on_own_disk: relation != DiskRelation::Apart,
+            is_disk_unknown: relation == DiskRelation::Unknown,
             library: real_path(root),
             mount_point: mount_point(folder),
         })
@@ -95,7 +103,10 @@ impl FoundFolder {
         if self.library != library
             && let Some(folder) = folder_of(&self.address).filter(has_files)
         {
-            (self.is_on_own_disk, self.library) = (is_on_originals_disk(&folder, root), library);
+            let relation = compare_with_originals(&folder, root);
+            self.is_on_own_disk = relation != DiskRelation::Apart;
+            self.is_disk_unknown = relation == DiskRelation::Unknown;
+            self.library = library;
         }
     }
 }
@@ -105,10 +116,9 @@ pub(crate) fn folder_of(url: &str) -> Option<PathBuf> {
     Some(url.parse::<Address>().ok()?.folder()?.to_owned())
 }
 
-/// Whether `folder` is on the file system of the originals. If that is unknown, the answer is true, so that the backup
-/// is not taken for a copy on a second disk.
-fn is_on_originals_disk(folder: &Path, root: &Path) -> bool {
-    is_same_file_system(folder, &root.join("blobs")).unwrap_or(true)
+/// Whether `folder` is on the physical disk of the originals. These may be on another disk than the library's `root`.
+fn compare_with_originals(folder: &Path, root: &Path) -> DiskRelation {
+    compare_disks(folder, &root.join("blobs"))
 }
 
 fn disk_id(folder: &Path) -> Option<String> {
@@ -162,7 +172,7 @@ impl LocalFile {
                 mounted_disks().iter().any(is_above)
             }
         };
-        is_near && is_disk && !is_on_originals_disk(nearest, root)
+        is_near && is_disk && is_same_file_system(nearest, &root.join("blobs")).is_ok_and(|is| !is)
     }
 
     /// Whether the disk at the backup's drive letter is somebody's card, stick or photo disk. The backup's disk is then

@@ -10,7 +10,8 @@ use std::time::Duration;
 use futures_util::future::join_all;
 use kinfolio_backup_branches::store_error;
 use kinfolio_backup_store::{BackupStore, BackupStoreError, Contents};
-use kinfolio_common::platform::{is_same_file_system, sync_folder};
+use kinfolio_common::platform::{DiskRelation, compare_disks, sync_folder};
+use kinfolio_core::Core;
 use kinfolio_core::backup_name::disk_of;
 use kinfolio_core::error::Result;
 use kinfolio_core::services::KnownBackup;
@@ -21,10 +22,12 @@ use tokio::time::timeout;
 
 use crate::Backup;
 use crate::credentials::{self, Credentials, connect_with};
-use crate::local::{FOLDER_NAME, LocalFile};
+use crate::error::BackupError;
+use crate::local::{FOLDER_NAME, LocalFile, folder_of};
 
 pub use kinfolio_backup_store::Address;
 pub use kinfolio_core::backup_name::address_of;
+pub use kinfolio_core::copies::safety::SharedDisk;
 
 /// What people call the first disk, which has no id in its name.
 pub(crate) const FIRST_DISK: &str = "first";
@@ -49,10 +52,53 @@ pub struct Folder {
     pub has_backup: bool,
     /// The free space.
     pub free_bytes: u64,
-    /// Whether the library is on the same disk.
-    pub is_on_library_disk: bool,
+    /// What a backup there would share its disk with.
+    pub shared_disk: Option<SharedDisk>,
     /// The folders in it, without hidden ones.
     pub folders: Vec<PathBuf>,
+}
+
+/// The folders that a backup has to outlast.
+#[derive(Clone, Debug)]
+pub struct OwnFolders {
+    /// The library's folder.
+    pub root: PathBuf,
+    /// The folders in place that can be looked at without waiting for a server.
+    in_place: Vec<PathBuf>,
+}
+
+impl OwnFolders {
+    /// Those of an open library.
+    pub fn of(core: &Core) -> Self {
+        let folders = core.stores().in_place.folders().into_iter();
+        let local = folders.filter(|status| !status.folder.disk.may_hang);
+        Self {
+            root: core.layout().root().to_owned(),
+            in_place: local.map(|status| status.folder.path).collect(),
+        }
+    }
+
+    /// Those of a library that is yet to be restored into `root`.
+    pub fn before_restore(root: &Path) -> Self {
+        Self {
+            root: root.to_owned(),
+            in_place: Vec::new(),
+        }
+    }
+
+    /// What a backup in the existing `folder` would share its disk with. It blocks.
+    fn shared_disk(&self, folder: &Path) -> Option<SharedDisk> {
+        let is_beside = |own: &PathBuf| compare_disks(own, folder) == DiskRelation::Same;
+        match compare_disks(nearest(&self.root), folder) {
+            DiskRelation::Same => Some(SharedDisk::Library),
+            DiskRelation::Unknown => Some(SharedDisk::Unknown),
+            DiskRelation::Apart => self
+                .in_place
+                .iter()
+                .any(is_beside)
+                .then_some(SharedDisk::Folders),
+        }
+    }
 }
 
 /// What [`test()`] has found at an address.
@@ -84,9 +130,20 @@ pub fn disk_id(name: &str) -> &str {
     disk_of(name).unwrap_or(FIRST_DISK)
 }
 
-/// Whether a folder is on the library's disk, or would be if it were created. It blocks.
-pub fn is_on_library_disk(root: &Path, folder: &Path) -> bool {
-    is_same_file_system(nearest(root), nearest(folder)).unwrap_or(false)
+/// Refuses a backup's folder that is inside the library, or would be if it were created. Deleting the library, or
+/// starting over, would take such a backup along.
+pub(crate) fn expect_outside_library(root: &Path, address: &str) -> Result<()> {
+    let is_inside = |folder: PathBuf| {
+        let real = nearest(&folder).canonicalize().ok();
+        real.zip(root.canonicalize().ok())
+            .is_some_and(|(real, root)| real.starts_with(root))
+    };
+    if folder_of(address)
+        .is_some_and(|folder| folder.is_absolute() && block_in_place(|| is_inside(folder)))
+    {
+        return Err(BackupError::InsideLibrary.into());
+    }
+    Ok(())
 }
 
 /// Whether the backup of the library in `root` was last found on the disk that the library is on now. It blocks.
@@ -101,25 +158,25 @@ fn nearest(path: &Path) -> &Path {
     found.unwrap_or(Path::new("."))
 }
 
-/// The connected disks that answer, the library's own last.
-pub async fn disks(root: &Path) -> Vec<Folder> {
+/// The connected disks that answer, those that would make photos safe first.
+pub async fn disks(own: &OwnFolders) -> Vec<Folder> {
     let mounts = spawn_blocking(crate::local::mounted_disks)
         .await
         .unwrap_or_default();
-    let found = join_all(mounts.iter().map(|mount| folder(root, mount))).await;
+    let found = join_all(mounts.iter().map(|mount| folder(own, mount))).await;
     let mut disks: Vec<_> = found.into_iter().flatten().collect();
     // Containers also mount single files.
     disks.retain(|disk| mounts.contains(&disk.path));
-    disks.sort_by_key(|disk| (disk.is_on_library_disk, disk.path.clone()));
+    disks.sort_by_key(|disk| (disk.shared_disk.is_some(), disk.path.clone()));
     disks.dedup_by(|a, b| a.path == b.path);
     disks
 }
 
 /// Describes a folder, or the nearest one above it that exists. `None` if its disk does not answer.
-pub async fn folder(root: &Path, path: &Path) -> Option<Folder> {
-    let root = root.to_owned();
+pub async fn folder(own: &OwnFolders, path: &Path) -> Option<Folder> {
+    let own = own.clone();
     let path = path.to_owned();
-    let looking = spawn_blocking(move || describe(&root, nearest(&path)));
+    let looking = spawn_blocking(move || describe(&own, nearest(&path)));
     timeout(DISK_TIME, looking).await.ok()?.ok()?
 }
 
@@ -128,7 +185,7 @@ pub async fn folder(root: &Path, path: &Path) -> Option<Folder> {
 pub async fn existing_backup(root: &Path, address: Address) -> Address {
     let inside = async {
         let path = address.folder()?;
-        let found = folder(root, path)
+        let found = folder(&OwnFolders::before_restore(root), path)
             .await
             .filter(|found| found.has_backup && found.backup.parent() == Some(path))?;
         found.backup.to_str()?.parse().ok()
@@ -137,7 +194,7 @@ pub async fn existing_backup(root: &Path, address: Address) -> Address {
 }
 
 /// Describes an existing folder. `None` if its free space cannot be read. It blocks.
-fn describe(root: &Path, path: &Path) -> Option<Folder> {
+fn describe(own: &OwnFolders, path: &Path) -> Option<Folder> {
     let backup = if path.ends_with(FOLDER_NAME) || has_backup(path) {
         path.to_owned()
     } else {
@@ -161,7 +218,7 @@ fn describe(root: &Path, path: &Path) -> Option<Folder> {
         has_backup: has_backup(&backup),
         backup,
         free_bytes: fs4::available_space(path).ok()?,
-        is_on_library_disk: is_on_library_disk(root, path),
+        shared_disk: own.shared_disk(path),
         folders,
     })
 }
@@ -188,6 +245,9 @@ pub async fn test(
     writes: bool,
 ) -> Result<Tested> {
     let address = url.parse().map_err(store_error)?;
+    if writes {
+        expect_outside_library(root, url)?;
+    }
     let store = connect_with(
         &address,
         entered.or(credentials::saved(root, &address)?).as_ref(),
@@ -225,6 +285,7 @@ pub async fn prepare(backup: &Backup, url: &str, entered: Option<Credentials>) -
     let root = backup.layout().root();
     let address: Address = url.parse().map_err(store_error)?;
     let name = address.to_string();
+    expect_outside_library(root, &name)?;
     // If the current backup's folder is missing, its disk may be away. The folder must not be created on the mount
     // point.
     let is_disk_missing = || {

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use kinfolio_library::backup::credentials::Credentials;
-use kinfolio_library::backup::setup::{Folder, Tested};
+use kinfolio_library::backup::setup::{self, Folder, Tested};
 use serde::{Deserialize, Serialize};
 
 /// A place for the backup.
@@ -47,8 +47,31 @@ pub struct BackupTested {
     remarks: Vec<super::remark::RemarkBody>,
 }
 
+/// What a backup's folder shares its physical disk with. It is then no second copy of those photos.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+#[serde(rename_all = "snake_case")]
+pub enum SharedDisk {
+    /// The library.
+    Library,
+    /// A folder in place.
+    Folders,
+    /// The system cannot tell.
+    Unknown,
+}
+
+impl From<setup::SharedDisk> for SharedDisk {
+    fn from(shared: setup::SharedDisk) -> Self {
+        match shared {
+            setup::SharedDisk::Library => Self::Library,
+            setup::SharedDisk::Folders => Self::Folders,
+            setup::SharedDisk::Unknown => Self::Unknown,
+        }
+    }
+}
+
 /// A disk or folder of this device.
-#[derive(Debug, Serialize)]
+#[derive(Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct BackupFolder {
     /// Its path.
@@ -63,8 +86,11 @@ pub struct BackupFolder {
     has_backup: bool,
     /// The free space.
     free_bytes: u64,
-    /// Whether the library is on the same disk.
+    /// Whether the library is on the same physical disk.
     on_library_disk: bool,
+    /// What a backup there would share its disk with. Left out if nothing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shared_disk: Option<SharedDisk>,
 }
 
 impl From<CloudCredentials> for Credentials {
@@ -98,7 +124,8 @@ impl From<Folder> for BackupFolder {
             backup: text(&folder.backup),
             has_backup: folder.has_backup,
             free_bytes: folder.free_bytes,
-            on_library_disk: folder.is_on_library_disk,
+            on_library_disk: folder.shared_disk == Some(setup::SharedDisk::Library),
+            shared_disk: folder.shared_disk.map(Into::into),
         }
     }
 }

@@ -18,6 +18,7 @@ use kinfolio_api_types::said::SaidBody;
 use kinfolio_http_api::routes::backup::Root;
 use kinfolio_http_api::{extract, routes};
 use kinfolio_http_server::handler::boxed;
+use kinfolio_library::backup::setup::OwnFolders;
 use kinfolio_library::founding;
 use kinfolio_library::layout::Layout;
 use kinfolio_library::node::{KeyError, NearbySearch};
@@ -57,7 +58,8 @@ struct Shared {
 
 impl FromRef<Shared> for Root {
     fn from_ref(Shared { welcome, .. }: &Shared) -> Self {
-        Self(location::intended(&welcome.data).unwrap_or_else(|_| welcome.data.clone()))
+        let root = location::intended(&welcome.data).unwrap_or_else(|_| welcome.data.clone());
+        Self(OwnFolders::before_restore(&root))
     }
 }
 
@@ -283,7 +285,7 @@ struct NoLibrary {
     restoring: bool,
 }
 
-async fn no_library(State(Root(root)): State<Root>) -> (StatusCode, Json<NoLibrary>) {
+async fn no_library(State(Root(own)): State<Root>) -> (StatusCode, Json<NoLibrary>) {
     let status = StatusCode::SERVICE_UNAVAILABLE;
     let detail = "this folder has no library yet: create or join a household first";
     let problem = Problem::new(status, "no_library", detail);
@@ -292,7 +294,7 @@ async fn no_library(State(Root(root)): State<Root>) -> (StatusCode, Json<NoLibra
         Json(NoLibrary {
             problem,
             device: kinfolio_library::device_name(),
-            restoring: Layout::new(&root).is_half_restored(),
+            restoring: Layout::new(&own.root).is_half_restored(),
         }),
     )
 }

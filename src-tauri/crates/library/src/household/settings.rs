@@ -1,7 +1,7 @@
 //! The household's settings. A change applies on all devices once it is in the ledger.
 
 use jiff::tz::TimeZone;
-use kinfolio_backup::choice::{self, check_encryption};
+use kinfolio_backup::choice;
 use kinfolio_catalog::{
     DeviceId, EditId, FeatureLevel, SettingConflict, SettingsChange, SettingsError,
 };
@@ -71,7 +71,7 @@ pub async fn change_settings(library: &Library, mut change: SettingsChange) -> R
     if let Some(Some(backup)) = &mut change.backup {
         *backup = choice::normal_address(backup)?;
     }
-    let change = change.checked()?;
+    let mut change = change.checked()?;
     if let Some(zone) = &change.time_zone {
         check_time_zone(library, zone.as_deref()).await?;
     }
@@ -89,13 +89,7 @@ pub async fn change_settings(library: &Library, mut change: SettingsChange) -> R
     if other.is_some() && status.members.iter().any(|one| one.role == Role::Bucket) {
         return Err(HouseholdError::BackupVotes.into());
     }
-    if change.backup.is_some() || change.backup_encrypted.is_some() {
-        let before = settings(library.core());
-        let encrypted = change.backup_encrypted.unwrap_or(before.backup_encrypted);
-        if let Some(backup) = change.backup.clone().unwrap_or(before.backup) {
-            check_encryption(library.backup(), &backup, encrypted).await?;
-        }
-    }
+    choice::complete(library.backup(), &mut change).await?;
     for &device in change.placements.keys() {
         member(&status, device)?;
     }

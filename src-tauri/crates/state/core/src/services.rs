@@ -51,12 +51,20 @@ pub trait KnownBackup: Send + Sync {
         None
     }
 
+    /// Whether this folder in place may have been on the backup's physical disk when both were last connected.
+    fn is_beside(&self, _folder: kinfolio_catalog::FolderId) -> bool {
+        false
+    }
+
+    /// Saves the answer for [`KnownBackup::is_beside`]. It blocks.
+    fn note_beside(&self, _folder: kinfolio_catalog::FolderId, _is_beside: bool) {}
+
     /// The name of the backup that is connected now.
     fn connected_name(&self) -> Option<String> {
         None
     }
 
-    /// Whether the folder at this address is on the file system of the originals. `None` if it was never seen here.
+    /// Whether the folder at this address may be on the originals' physical disk. `None` if it was never seen here.
     fn is_on_own_disk(&self, _address: &str) -> Option<bool> {
         None
     }

@@ -29,26 +29,23 @@ pub(super) async fn counted_devices(api: &Api) -> Result<Vec<MemberBody>> {
     }
 }
 
-/// Before `device` is removed: warns about originals that exist only there.
+/// Asks before `device` is removed, and warns about originals that exist only there.
 pub(super) async fn before_removal(device: &MemberBody, output: &Output, yes: bool) -> Result<()> {
     let name = safe(&device.name);
-    let Some(sole @ 1..) = device.sole_originals else {
-        return Ok(());
-    };
-    let them = if sole == 1 { "it" } else { "them" };
-    print_error(&format!(
-        "kinfolio: {} only on “{name}”, as far as known: copy {them} to another device or a backup first, or the \
-        household loses {them}. The files stay on that device's own disk.",
-        counted(sole, "original is", "originals are"),
-    ));
-    if output.asks(yes) {
-        output.agreed(&format!("Remove “{name}” now?")).await
-    } else {
-        Ok(())
+    if let Some(sole @ 1..) = device.sole_originals {
+        let them = if sole == 1 { "it" } else { "them" };
+        print_error(&format!(
+            "kinfolio: {} only on “{name}”, as far as known: copy {them} to another device or a backup first, or \
+            the household loses {them}. The files stay on that device's own disk.",
+            counted(sole, "original is", "originals are"),
+        ));
     }
+    output
+        .confirm(&format!("Remove “{name}” for good?"), yes)
+        .await
 }
 
-/// Before devices change which originals they keep: warns about originals that would exist only once.
+/// Before devices change which originals they keep: asks if originals would then exist only once.
 pub(super) async fn before_placing(
     api: &Api,
     placements: &BTreeMap<String, String>,
@@ -89,8 +86,8 @@ pub(super) async fn before_placing(
         ));
         told = true;
     }
-    if told && output.asks(yes) {
-        output.agreed("Change this now?").await
+    if told {
+        output.confirm("Change this now?", yes).await
     } else {
         Ok(())
     }

@@ -16,7 +16,7 @@ use serde::Serialize;
 use super::status::remarks;
 use crate::api::Api;
 use crate::failure::{Failure, Result};
-use crate::output::{Output, grouped, push_line, safe};
+use crate::output::{Output, grouped, print_error, push_line, safe};
 use clap::{Args, Subcommand};
 
 #[derive(Debug, Args)]
@@ -32,7 +32,11 @@ pub(crate) enum DevicesCommand {
     /// Remove a device permanently
     Remove(RemoveArgs),
     /// Continue with this device when most of the others are permanently lost
-    Recover,
+    Recover {
+        /// Do not ask for confirmation
+        #[arg(long)]
+        yes: bool,
+    },
     /// Follow a device that was recovered, if this one still follows the old ledger
     Follow(DeviceArgs),
     /// Take the photos and changes that a removed device has left in the backup since
@@ -92,16 +96,16 @@ pub(crate) async fn run(root: &Path, args: &DevicesArgs, output: &Output) -> Res
     }
     let api = match &args.command {
         // Recovery has to ask every device that can be reached.
-        Some(DevicesCommand::Recover | DevicesCommand::Remove(RemoveArgs { gone: true, .. })) => {
-            Api::open_and_meet(root).await?
-        }
+        Some(
+            DevicesCommand::Recover { .. } | DevicesCommand::Remove(RemoveArgs { gone: true, .. }),
+        ) => Api::open_and_meet(root).await?,
         _ => Api::open(root).await?,
     };
     let done = match &args.command {
         None => list(&api, output).await,
         Some(DevicesCommand::Address(args)) => set_address(&api, args, output).await,
         Some(DevicesCommand::Remove(args)) => remove::plain(&api, args, output).await,
-        Some(DevicesCommand::Recover) => recover(&api, output).await,
+        Some(DevicesCommand::Recover { yes }) => recover(&api, *yes, output).await,
         Some(DevicesCommand::Follow(args)) => follow(&api, args, output).await,
         Some(DevicesCommand::Accept(args)) => settle(&api, args, true, output).await,
         Some(DevicesCommand::Dismiss(args)) => settle(&api, args, false, output).await,
@@ -139,7 +143,14 @@ async fn set_address(api: &Api, args: &AddressArgs, output: &Output) -> Result<(
     })
 }
 
-async fn recover(api: &Api, output: &Output) -> Result<()> {
+async fn recover(api: &Api, yes: bool, output: &Output) -> Result<()> {
+    if !yes {
+        print_error(
+            "kinfolio: this device will continue without those that cannot be reached. Do this on one device only, \
+            and only if the others are lost for good.",
+        );
+    }
+    output.confirm("Continue without them?", yes).await?;
     let body = RecoverBody::default();
     let begun: RecoveredBody = api.post("/api/v1/devices/recover", &body).await?;
     output.print(&begun, |begun| {

@@ -1,29 +1,35 @@
 //! `kinfolio household`: shows the household's settings; its options change them.
 
 use std::collections::BTreeMap;
+use std::io::Write;
 use std::path::Path;
 
 use clap::Args;
 use kinfolio_api_types::State;
+use kinfolio_api_types::backup::{BackupFolder, SharedDisk};
 use kinfolio_api_types::household::{
     HouseholdBody, HouseholdChange, HouseholdChanged, SettingConflictBody, SettingValue,
 };
 use kinfolio_api_types::ledger::{LedgerStatus, MemberBody};
-use kinfolio_library::backup::setup::{Address, is_on_library_disk, typed_address};
+use kinfolio_environment::stderr;
+use kinfolio_library::backup::setup::{Address, typed_address};
+use kinfolio_library::restore::recovery_key;
 
 use super::copies::{before_placing, counted_devices};
 use super::devices::named;
-use crate::api::Api;
+use crate::api::{Api, with_parameters};
 use crate::arguments::{OnOff, YesNo};
-use crate::failure::Result;
+use crate::failure::{Failure, Result};
 use crate::output::{Output, counted, print_error, push_line, safe};
+
+const HOUSEHOLD: &str = "/api/v1/household";
 
 #[derive(Debug, Args)]
 pub(crate) struct HouseholdArgs {
     /// The bucket: a folder, az://container/prefix or s3://bucket/prefix without secrets, or none
     #[arg(long, value_name = "URL")]
     pub(crate) bucket: Option<String>,
-    /// Whether to encrypt what is stored in the bucket
+    /// Whether to encrypt what is stored in the bucket. Without it, a new backup is encrypted
     #[arg(long, value_name = "yes|no")]
     pub(crate) encrypt_bucket: Option<YesNo>,
     /// Whether the bucket has a vote. With it, each of two devices can confirm changes while the other is away
@@ -90,57 +96,88 @@ pub(crate) async fn run(
     args: &HouseholdArgs,
     output: &Output,
 ) -> Result<()> {
-    if args.changes_anything() {
-        let typed = args.bucket.as_deref().filter(|bucket| *bucket != "none");
-        let address = typed.map(typed_address).and_then(Result::ok);
-        // The API says what is wrong with an address.
-        let bucket = address
-            .as_ref()
-            .map(Address::to_string)
-            .or(typed.map(str::to_owned));
-        let body = HouseholdChange {
-            bucket: args.bucket.is_some().then_some(bucket),
-            bucket_encrypted: args.encrypt_bucket.map(Into::into),
-            bucket_voter: args.bucket_voter.map(Into::into),
-            add_disk: args.add_disk.then_some(true),
-            replace_disk: args.replace_disk.clone(),
-            back_up_versions: args.back_up_versions.then_some(true),
-            scrub_every: args.scrub_every.clone(),
-            prune_after: args.prune_after.clone(),
-            time_zone: args
-                .time_zone
-                .clone()
-                .map(|zone| Some(zone).filter(|zone| zone != "none")),
-            public_address: args
-                .public_address
-                .clone()
-                .map(|address| Some(address).filter(|address| address != "none")),
-            placements: placements(api, &args.placements).await?,
-        };
-        before_placing(api, &body.placements, output, args.yes).await?;
-        if let Some(old) = &args.replace_disk {
-            before_replacing(api, old, output, args.yes).await?;
-        }
-        let changed: HouseholdChanged = api.patch("/api/v1/household", &body).await?;
-        if let Some(folder) = address.as_ref().and_then(Address::folder) {
-            warn_about(folder, root);
-        }
-        if changed.state == State::Pending {
-            print_error(match args.bucket {
-                Some(_) => {
-                    "kinfolio: this device uses its new backup setting at once, and the others as soon as a majority can be reached"
-                }
-                None => {
-                    "kinfolio: this takes effect as soon as a majority of the household's devices can be reached"
-                }
-            });
-        }
+    let before: HouseholdBody = api.get(HOUSEHOLD).await?;
+    if !args.changes_anything() {
+        return output.print(&before, describe);
     }
-    let agreed: HouseholdBody = api.get("/api/v1/household").await?;
-    output.print(&agreed, describe)
+    let typed = args.bucket.as_deref().filter(|bucket| *bucket != "none");
+    let address = typed.map(typed_address).and_then(Result::ok);
+    // The API says what is wrong with an address.
+    let bucket = address
+        .as_ref()
+        .map(Address::to_string)
+        .or(typed.map(str::to_owned));
+    let change = change(api, args, bucket).await?;
+    confirm(api, &before, &change, output, args.yes).await?;
+    let changed: HouseholdChanged = api.patch(HOUSEHOLD, &change).await?;
+    if let Some(folder) = address.as_ref().and_then(Address::folder) {
+        warn_about(api, folder).await;
+    }
+    if changed.state == State::Pending {
+        print_error(match args.bucket {
+            Some(_) => {
+                "kinfolio: this device uses its new backup setting at once, and the others as soon as a majority can be reached"
+            }
+            None => {
+                "kinfolio: this takes effect as soon as a majority of the household's devices can be reached"
+            }
+        });
+    }
+    let agreed: HouseholdBody = api.get(HOUSEHOLD).await?;
+    output.print(&agreed, describe)?;
+    let is_new = agreed.bucket != before.bucket || !before.bucket_encrypted;
+    if agreed.bucket.is_some() && agreed.bucket_encrypted && is_new {
+        show_key(root, output)?;
+    }
+    Ok(())
 }
 
-/// Warns about originals that exist only on the disk that is replaced.
+/// The change that the options ask for. `bucket` is the address of `--bucket`, unless that is `none`.
+async fn change(
+    api: &Api,
+    args: &HouseholdArgs,
+    bucket: Option<String>,
+) -> Result<HouseholdChange> {
+    let unless_none = |text: String| Some(text).filter(|text| text != "none");
+    Ok(HouseholdChange {
+        bucket: args.bucket.is_some().then_some(bucket),
+        bucket_encrypted: args.encrypt_bucket.map(Into::into),
+        bucket_voter: args.bucket_voter.map(Into::into),
+        add_disk: args.add_disk.then_some(true),
+        replace_disk: args.replace_disk.clone(),
+        back_up_versions: args.back_up_versions.then_some(true),
+        scrub_every: args.scrub_every.clone(),
+        prune_after: args.prune_after.clone(),
+        time_zone: args.time_zone.clone().map(unless_none),
+        public_address: args.public_address.clone().map(unless_none),
+        placements: placements(api, &args.placements).await?,
+    })
+}
+
+/// Asks about each part of a change that leaves photos with fewer copies.
+async fn confirm(
+    api: &Api,
+    before: &HouseholdBody,
+    change: &HouseholdChange,
+    output: &Output,
+    yes: bool,
+) -> Result<()> {
+    if let (Some(bucket), Some(None)) = (&before.bucket, &change.bucket) {
+        print_error(&format!(
+            "kinfolio: nothing more will be stored in {}, and its copies will no longer count. Photos that are only \
+            there will count as lost. Nothing is deleted from it.",
+            safe(bucket)
+        ));
+        output.confirm("Switch the backup off?", yes).await?;
+    }
+    before_placing(api, &change.placements, output, yes).await?;
+    match &change.replace_disk {
+        Some(old) => before_replacing(api, old, output, yes).await,
+        None => Ok(()),
+    }
+}
+
+/// Asks if originals exist only on the disk that is replaced.
 async fn before_replacing(api: &Api, old: &str, output: &Output, yes: bool) -> Result<()> {
     counted_devices(api).await?;
     let status: LedgerStatus = api.get("/api/v1/ledger").await?;
@@ -154,25 +191,44 @@ async fn before_replacing(api: &Api, old: &str, output: &Output, yes: bool) -> R
         again, and let a device keep all originals.",
         counted(sole, "original is", "originals are"),
     ));
-    if output.asks(yes) {
-        output.agreed("Replace the disk now?").await
+    output.confirm("Replace the disk now?", yes).await
+}
+
+/// Prints the recovery key. It goes to stderr if stdout has to be one JSON document.
+fn show_key(root: &Path, output: &Output) -> Result<()> {
+    let text = format!(
+        "\nThe backup is encrypted, and only this recovery key opens it. Write it down, and keep it outside your home \
+        and away from the backup:\n{}\n",
+        recovery_key(root)?.to_text()
+    );
+    if output.is_json() {
+        stderr().write_all(text.as_bytes()).map_err(Failure::Print)
     } else {
-        Ok(())
+        output.print(&text, String::clone)
     }
 }
 
-fn warn_about(folder: &Path, root: &Path) {
-    let warning = if !folder.is_dir() {
-        "does not exist, so nothing is backed up yet: connect its disk, or create the folder"
-    } else if is_on_library_disk(root, folder) {
-        "is on the same disk as the library. If that disk fails, both are lost: choose another disk"
-    } else {
-        return;
+/// Says why the chosen folder does not make photos safe, if it does not. The status repeats that.
+async fn warn_about(api: &Api, folder: &Path) {
+    let path = folder.to_string_lossy();
+    let route = with_parameters("/api/v1/backup/folder", &[("path", &path)]);
+    let described = api.get::<BackupFolder>(&route).await;
+    let warning = match described.ok().and_then(|found| found.shared_disk) {
+        _ if !folder.is_dir() => {
+            "does not exist, so nothing is backed up yet: connect its disk, or create the folder"
+        }
+        Some(SharedDisk::Library) => {
+            "is on the same disk as the library. If that disk fails, both are lost: choose another disk"
+        }
+        Some(SharedDisk::Folders) => {
+            "is on the same disk as a folder in place. If that disk fails, both are lost: choose another disk"
+        }
+        Some(SharedDisk::Unknown) => {
+            "does not count as a second copy, because the system cannot tell whether it is on another disk than the library: choose another disk, a network share or a cloud"
+        }
+        None => return,
     };
-    print_error(&format!(
-        "kinfolio: {} {warning}",
-        safe(&folder.to_string_lossy())
-    ));
+    print_error(&format!("kinfolio: {} {warning}", safe(&path)));
 }
 
 /// Resolves device names and id prefixes to devices.

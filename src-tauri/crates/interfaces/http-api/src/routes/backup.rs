@@ -16,13 +16,13 @@ use serde::Deserialize;
 use crate::App;
 use crate::extract::{self, Query};
 
-/// The library's folder, which may be empty yet.
+/// The library's folder, which may be empty yet, and its folders in place.
 #[derive(Clone)]
-pub struct Root(pub PathBuf);
+pub struct Root(pub setup::OwnFolders);
 
 impl FromRef<App> for Root {
     fn from_ref(app: &App) -> Self {
-        Self(app.library.core().layout().root().to_owned())
+        Self(setup::OwnFolders::of(app.library.core()))
     }
 }
 
@@ -34,11 +34,11 @@ impl FromRef<App> for Root {
     responses((status = 200, body = Vec<BackupFolder>))
 ))]
 pub(crate) async fn backup_disks(
-    State(Root(root)): State<Root>,
+    State(Root(own)): State<Root>,
     Extension(caller): Extension<Caller>,
 ) -> Result<Json<Vec<BackupFolder>>, Problem> {
     caller.expect_token()?;
-    let disks = setup::disks(&root).await;
+    let disks = setup::disks(&own).await;
     Ok(Json(disks.into_iter().map(Into::into).collect()))
 }
 
@@ -60,13 +60,13 @@ pub(crate) struct FolderQuery {
     responses((status = 200, body = BackupFolder))
 ))]
 pub(crate) async fn backup_folder(
-    State(Root(root)): State<Root>,
+    State(Root(own)): State<Root>,
     Extension(caller): Extension<Caller>,
     Query(FolderQuery { path }): Query<FolderQuery>,
 ) -> Result<Json<BackupFolder>, Problem> {
     caller.expect_token()?;
     if path.has_root()
-        && let Some(folder) = setup::folder(&root, &path).await
+        && let Some(folder) = setup::folder(&own, &path).await
     {
         return Ok(Json(folder.into()));
     }
@@ -94,14 +94,14 @@ pub(crate) struct TestQuery {
     responses((status = 200, body = BackupTested))
 ))]
 pub(crate) async fn test_backup(
-    State(Root(root)): State<Root>,
+    State(Root(own)): State<Root>,
     Extension(caller): Extension<Caller>,
     Query(query): Query<TestQuery>,
     extract::Json(body): extract::Json<BackupLocation>,
 ) -> Result<Json<BackupTested>, Problem> {
     caller.expect_token()?;
     let credentials = body.credentials.map(Into::into);
-    let tested = setup::test(&root, &body.bucket, credentials, !query.read_only).await;
+    let tested = setup::test(&own.root, &body.bucket, credentials, !query.read_only).await;
     Ok(Json(tested.map_err(unusable)?.into()))
 }
 

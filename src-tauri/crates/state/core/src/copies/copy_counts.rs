@@ -16,7 +16,7 @@ use crate::Core;
 use crate::backup_name::address_of;
 use crate::copies::safety::{
     Absent, Copies, CopyHolders, FoldersInPlace, Recent, Safety, SafetyCounter, SafetyCounts,
-    Sightings,
+    SharedDisk, Sightings,
 };
 use crate::error::{IoContext, Result};
 use crate::household::settings;
@@ -67,6 +67,8 @@ pub struct CopyCounts {
     pub unsafe_since_ms: Option<i64>,
     /// When the oldest photo that the backup lacks was added, estimated in the same way.
     pub not_backed_up_since_ms: Option<i64>,
+    /// Why the backup's folder is no second copy of some folder in place of this device, if it is not.
+    pub shared_disk: Option<SharedDisk>,
     /// The time of the newest verification of a copy on each device and in each backup.
     pub(crate) verified: Sightings,
     /// The number of originals that have neither a copy nor a file in place.
@@ -148,6 +150,7 @@ impl CopyCounts {
         let mut counts = empty.clone();
         let mut safety = SafetyCounter::default();
         let folders = FoldersInPlace::of(holders, view)?;
+        counts.shared_disk = folders.shared_disk();
         let (mut at_risk, mut not_backed_up) = (Vec::new(), Vec::new());
         holders.visit(view, |original, copies| {
             let is_backed_up = folders.is_backed_up(holders, &original.id, &copies);

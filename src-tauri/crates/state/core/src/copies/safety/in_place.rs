@@ -9,18 +9,19 @@ use std::collections::{BTreeSet, HashMap};
 use std::path::Path;
 
 use kinfolio_catalog::{FileHash, FolderId, FolderState, View};
-use kinfolio_common::platform;
+use kinfolio_common::platform::{DiskRelation, compare_disks};
 use kinfolio_node::DeviceId;
 
-use super::{Copies, CopyHolders};
+use super::{Copies, CopyHolders, SharedDisk};
 use crate::error::Result;
+use crate::services::KnownBackup;
 use crate::stores::in_place::{Location, Status};
 use crate::unseen::is_overdue;
 
 /// The folders in place whose files are known to exist.
 pub struct FoldersInPlace {
-    /// The folders of this device, each with whether it is on another disk than the backup's folder.
-    own: HashMap<FolderId, bool>,
+    /// The folders of this device, each with whether it is on the disk of the backup's folder, if there is one.
+    own: HashMap<FolderId, Option<DiskRelation>>,
     /// The devices that have a missing or overdue folder. The ledger does not say which files are in which folder, so
     /// none of the files in place on such a device counts.
     in_doubt: BTreeSet<DeviceId>,
@@ -32,21 +33,13 @@ impl FoldersInPlace {
     /// # Errors
     /// The catalogue cannot be read.
     pub fn of(holders: &CopyHolders, view: &View) -> Result<Self> {
-        let backup = holders.core.copies().known_backup.folder();
-        let backup_disk = holders.core.copies().known_backup.disk_id();
-        let is_apart = |status: &Status| {
-            // Compare the disk ids first. A disk that holds both the folder and the backup may have had different drive
-            // letters when each of them was last found, so the paths can differ.
-            let is_same_disk = backup_disk.is_some() && backup_disk == status.folder.disk.id;
-            !is_same_disk
-                && backup
-                    .as_ref()
-                    .is_some_and(|backup| is_on_other_disk(status, backup))
-        };
+        let known_backup = &*holders.core.copies().known_backup;
+        let backup = known_backup.folder();
+        let relation = |status: &Status| Some(relation(status, backup.as_ref()?, known_backup));
         let own = holders.core.stores().in_place.folders().into_iter();
         let own = own
             .filter(Status::counts)
-            .map(|status| (status.folder.id, is_apart(&status)));
+            .map(|status| (status.folder.id, relation(&status)));
         let log = view.folders_in_place()?;
         let in_doubt = log
             .folders()
@@ -57,6 +50,13 @@ impl FoldersInPlace {
         })
     }
 
+    /// Why the backup's folder is no second copy of some folder of this device, if it is not.
+    pub(crate) fn shared_disk(&self) -> Option<SharedDisk> {
+        let has = |relation| self.own.values().any(|own| *own == Some(relation));
+        let unknown = has(DiskRelation::Unknown).then_some(SharedDisk::Unknown);
+        has(DiskRelation::Same).then_some(SharedDisk::Folders).or(unknown)
+    }
+
     /// Whether an original would be backed up if its file in `folder` were all that this device had of it. This is
     /// asked before the library's own copy is deleted to free room.
     pub fn is_backed_up_in(
@@ -65,11 +65,11 @@ impl FoldersInPlace {
         holders: &CopyHolders,
         copies: &Copies,
     ) -> bool {
-        let Some((backup, is_apart)) = recent_backup(holders, copies).zip(self.own.get(&folder))
+        let Some((backup, relation)) = recent_backup(holders, copies).zip(self.own.get(&folder))
         else {
             return false;
         };
-        *is_apart || is_cloud(backup)
+        *relation == Some(DiskRelation::Apart) || is_cloud(backup)
     }
 
     /// Whether an original has a file in place and a copy in a backup on another disk. Both must have been seen
@@ -105,25 +105,31 @@ fn is_cloud(backup: &str) -> bool {
     !backup.starts_with("file:")
 }
 
-/// Whether a folder in place is on another disk than the backup's folder.
-fn is_on_other_disk(status: &Status, backup: &Path) -> bool {
+/// Whether a folder in place is on the disk of the backup's folder.
+fn relation(status: &Status, backup: &Path, known_backup: &dyn KnownBackup) -> DiskRelation {
     let disk = &status.folder.disk;
+    // Compare the disk ids first. A disk that holds both the folder and the backup may have had different drive letters
+    // when each of them was last found, so the paths can differ.
+    if disk.id.is_some() && disk.id == known_backup.disk_id() {
+        return DiskRelation::Same;
+    }
     // Compare with the root as people spell it too, because the backup's path is spelled that way. The canonical root
     // of a disk on Windows is not.
     let root = status.folder.spelled_root();
-    let is_elsewhere =
-        !backup.starts_with(&disk.root) && !root.is_some_and(|root| backup.starts_with(root));
-    // A network share may hang, so only the paths decide.
-    if disk.may_hang {
-        return is_elsewhere;
-    }
+    let is_below_root = backup.starts_with(&disk.root) || root.is_some_and(|root| backup.starts_with(root));
     let is_connected = !matches!(status.location, Location::NoDisk | Location::Hanging);
-    match (is_connected, backup.exists()) {
-        (true, true) => {
-            platform::is_same_file_system(&status.folder.path, backup).is_ok_and(|is_same| !is_same)
+    // Two partitions of an external disk look like two disks once it is unplugged, so the last comparison is kept.
+    let was_beside = known_backup.is_beside(status.folder.id);
+    let is_same = match (is_connected, backup.exists()) {
+        // A network share may hang, so only the paths decide.
+        _ if disk.may_hang => is_below_root,
+        (true, true) if status.folder.path.exists() => {
+            let relation = compare_disks(&status.folder.path, backup);
+            known_backup.note_beside(status.folder.id, relation != DiskRelation::Apart);
+            return relation;
         }
-        (false, false) => is_elsewhere,
-        // Only one of the two is connected, so they cannot be on the same disk.
-        _ => true,
-    }
+        (true, true) | (false, false) => was_beside || is_below_root,
+        _ => was_beside,
+    };
+    if is_same { DiskRelation::Same } else { DiskRelation::Apart }
 }
