@@ -146,7 +146,7 @@ fn an_empty_mount_point_is_not_a_backup_and_causes_no_original_to_be_dropped() {
         backup.unplug("drawer");
         // One that has nothing else to do with the disk finds it out, too.
         originals.append(&mut import(home, 6));
-        home.json(["household", "--placement", "Here=on-demand"]);
+        home.json(["household", "--placement", "Here=on-demand", "--yes"]);
         let said = trouble_with(&client, "is empty");
         assert!(said.contains("--add-disk"), "what to do: {said}");
         assert_eq!(told(&client)["refused"], "empty");
@@ -205,7 +205,13 @@ fn the_other_pc_does_not_take_its_empty_mount_point_for_a_disk_that_was_just_cho
     let mount = home.folder("backup");
     fs::create_dir(&mount).unwrap();
     let backup = Backup { home, mount };
-    backup.home.json(["household", "--bucket", &backup.url()]);
+    backup.home.json([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        &backup.url(),
+    ]);
     backup.unplug("drawer");
     let nodes = [backup.home.serve(), laptop.serve()];
     for node in &nodes {
@@ -419,8 +425,13 @@ impl External {
             disks: other_disk(),
         };
         fs::create_dir_all(this.folder()).unwrap();
-        this.home
-            .json(["household", "--bucket", this.folder().to_str().unwrap()]);
+        this.home.json([
+            "household",
+            "--encrypt-bucket",
+            "no",
+            "--bucket",
+            this.folder().to_str().unwrap(),
+        ]);
         this
     }
 

@@ -152,7 +152,7 @@ fn a_read_only_restore_never_writes_to_the_backup() {
     assert!(spare.blob(&photo).exists());
     for command in [
         &["edit", &photo, "--favorite", "on"][..],
-        &["devices", "recover"],
+        &["devices", "recover", "--yes"],
     ] {
         let refused = spare.run(command).exited(1).stderr;
         assert!(refused.contains("only to look at the backup"), "{refused}");
@@ -239,7 +239,7 @@ fn a_library_from_a_system_backup_gets_the_newer_photos_back() {
     copy(&pc.folder("old"), pc.root());
     let drawer = backup.disk.path().join("drawer");
     fs::rename(&backup.folder, &drawer).unwrap();
-    on(&pc, |_| pc.run(["devices", "recover"]).succeeded());
+    on(&pc, |_| pc.run(["devices", "recover", "--yes"]).succeeded());
     fs::rename(&drawer, &backup.folder).unwrap();
 
     on(&pc, |_| pc.finds("tag:summer is:safe", 1));
@@ -273,7 +273,9 @@ fn two_restored_pcs_and_the_old_one_go_on_for_a_month() {
     let (pc, backup, first) = one_pc();
     let homes = [pc, backup.restore("Desk"), backup.restore("Sofa")];
     for home in &homes[1..] {
-        on(home, |_| home.run(["devices", "recover"]).succeeded());
+        on(home, |_| {
+            home.run(["devices", "recover", "--yes"]).succeeded()
+        });
     }
     let mut last = first.clone();
     for week in 0..4 {

@@ -25,8 +25,11 @@ impl BackupFolder {
         format!("file://{}", self.0.display())
     }
 
-    fn set(&self) -> [(String, String); 1] {
-        [("KINFOLIO_BUCKET_URL".to_owned(), self.url())]
+    fn set(&self) -> [(String, String); 2] {
+        [
+            ("KINFOLIO_BUCKET_URL".to_owned(), self.url()),
+            ("KINFOLIO_BUCKET_ENCRYPTED".to_owned(), "0".to_owned()),
+        ]
     }
 
     /// The segments of the first line.
@@ -118,7 +121,7 @@ fn a_partitioned_survivor_has_its_own_branch_in_the_bucket() {
     // It cannot reach the bucket either.
     let attic = third.serve();
     assert_ne!(tip(&attic.client()), lost);
-    third.json(["devices", "recover"]);
+    third.json(["devices", "recover", "--yes"]);
     caption(&third, "I am what is left");
     assert!(attic.terminate().success());
     let attic = third.serve_with(place.set());
@@ -289,7 +292,9 @@ fn only_one_of_two_devices_restored_from_the_same_bucket_continues() {
     let refused = edit(&restored[loser], "mine, too").exited(1).stderr;
     assert!(refused.contains("devices recover"), "{refused}");
     let node = restored[loser].serve();
-    restored[loser].run(["devices", "recover"]).succeeded();
+    restored[loser]
+        .run(["devices", "recover", "--yes"])
+        .succeeded();
     let caption = restored[loser].json(["edit", "rating:0", "--caption", "on its own"]);
     assert_eq!(caption["state"], "committed", "{caption}");
     assert_ne!(tip(&node.client()), before);

@@ -97,7 +97,9 @@ impl Family {
 
     fn use_new_backup(&self, folder: &Path) {
         fs::create_dir(folder).unwrap();
-        let mut set = self.home.command(["household", "--yes", "--bucket"]);
+        let mut set =
+            self.home
+                .command(["household", "--yes", "--encrypt-bucket", "no", "--bucket"]);
         ran(set.arg(folder)).succeeded();
         self.notice();
     }
@@ -351,7 +353,13 @@ fn a_backup_asks_before_it_stores_a_whole_archive_again() {
     };
     let family = Family::new(Way::InPlace, |_, folder| write(folder, picture));
     let disk = other_disk();
-    let bucket = ["household", "--bucket", &disk.path().to_string_lossy()];
+    let bucket = [
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        &disk.path().to_string_lossy(),
+    ];
     family.home.json(bucket);
     family.notice();
     let ledger = family.get("ledger");
@@ -383,7 +391,9 @@ fn a_restore_has_the_photos_whose_new_versions_were_not_backed_up() {
         let family = Family::new(way, |_, folder| write(folder, picture));
         let disk = other_disk();
         let backup = disk.path().to_string_lossy();
-        family.home.json(["household", "--bucket", &backup]);
+        family
+            .home
+            .json(["household", "--encrypt-bucket", "no", "--bucket", &backup]);
         family.notice();
         write(&family.folder, |seed| rated(seed, "1"));
         family.notice();
@@ -408,7 +418,9 @@ fn the_first_change_after_a_restore_can_trash_a_photo_with_versions() {
     family.write("a.png", &rated(1, "2"));
     let disk = other_disk();
     let backup = disk.path().to_string_lossy();
-    family.home.json(["household", "--bucket", &backup]);
+    family
+        .home
+        .json(["household", "--encrypt-bucket", "no", "--bucket", &backup]);
     family.notice();
     house::switch_off(family.node);
 
@@ -425,7 +437,11 @@ fn with_first_version_only_in_backup(way: Way) -> (Family, TempDir) {
     let disk = other_disk();
     let backup = disk.path().join("first");
     fs::create_dir(&backup).unwrap();
-    ran(family.home.command(["household", "--bucket"]).arg(backup)).succeeded();
+    ran(family
+        .home
+        .command(["household", "--encrypt-bucket", "no", "--bucket"])
+        .arg(backup))
+    .succeeded();
     family.notice();
     family.write("a.png", &rated(1, "2"));
     if way != Way::InPlace {
