@@ -1,4 +1,4 @@
-//! A laptop is stolen. A parent removes it and saves a new recovery key.
+//! A laptop is stolen. A parent removes it and saves a new recovery key and sets a new password.
 
 use harness::desktop::Failure;
 use harness::library::Household;
@@ -48,6 +48,13 @@ fn a_stolen_laptop_is_removed_and_the_new_key_is_saved_first() -> Result<(), Fai
     click(page, "key-replace")?;
     until_gone(page, "key-dialog")?;
     assert!(key() == new && old != new);
+    until_said(page, "ledger-line", "The password has to be replaced")?;
+    click(page, "theft-password")?;
+    for field in ["password-new", "password-repeated"] {
+        page.type_into(&page.wait(&named(field))?, "the new password")?;
+    }
+    click(page, "password-go")?;
+    until_gone(page, "theft-password")?;
     click(page, "theft-close")?;
     until_gone(page, "theft")
 }

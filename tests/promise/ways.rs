@@ -5,7 +5,6 @@ use std::path::Path;
 use std::process::Command;
 
 use harness::disk::mark_online_only;
-use harness::house;
 use harness::http::{Answer, Client};
 use harness::library::ran;
 use harness::pictures::{heic, put, sidecar, small};
@@ -380,24 +379,12 @@ fn as_program(device: &Device, number: usize, bytes: &[u8]) -> Option<()> {
     accepted(program.ask("POST", "/api/v1/files?name=a.png", &[], bytes)).map(drop)
 }
 
-/// Sends a picture with the scope `edit` while the household has a password. That locks the keys with which the checks
-/// see hidden photos, and only a story can know when all devices have forgotten it again.
+/// Sends a picture with the scope `edit`, which does not open hidden photos by itself.
 fn without_key(device: &Device, number: usize, bytes: &[u8]) -> Option<()> {
-    const PASSWORD: &str = "/api/v1/household/password";
-    let admin = device.on.as_ref()?.0.client();
     let new = json!({ "name": format!("Editor {number}"), "scope": "edit" });
     let made = accepted(device.ask("POST", "/api/v1/tokens", &new))?.json();
     let editor = Client::new(device.on.as_ref()?.0.api(), made["token"].as_str());
-    if house::is_story() {
-        let password = json!({ "password": "four words are enough" });
-        accepted(admin.send("PUT", PASSWORD, &password))?;
-    }
-    let sent = editor.ask("POST", "/api/v1/files?name=a.png", &[], bytes);
-    if house::is_story() {
-        admin.send("DELETE", PASSWORD, &Value::Null);
-        house::settle();
-    }
-    accepted(sent).map(drop)
+    accepted(editor.ask("POST", "/api/v1/files?name=a.png", &[], bytes)).map(drop)
 }
 
 fn as_guest(device: &Device, bytes: &[u8]) -> Option<()> {

@@ -323,9 +323,12 @@ async fn a_key_needs_the_password_and_works_only_for_its_caller_until_it_is_lock
 
     home.command("DELETE", "household/password", Value::Null)
         .await;
-    assert_eq!(phone.api("POST", "undo", &json!({})).await.status, 403);
+    for caller in [&phone, &editor] {
+        assert_eq!(caller.api("POST", "undo", &json!({})).await.status, 403);
+    }
     assert_eq!(
-        editor
+        home.caller("admin")
+            .await
             .api("POST", "undo?share=yes", &json!({}))
             .await
             .json()["undone"],
