@@ -104,7 +104,7 @@ fn a_purge_lists_unreachable_devices() {
     house::settle();
     let away = preview()["away"].clone();
     assert_eq!(away[0]["name"], "Laptop", "it is seen to be away");
-    let ran = home.run(["purge", "is:trashed"]);
+    let ran = home.run(["purge", "is:trashed", "--yes"]);
     assert_snapshot!("purge_with_a_device_away", transcript(&home, &ran));
 }
 
@@ -117,7 +117,7 @@ fn an_undo_reports_photos_whose_original_is_lost() {
     assert_eq!(nothing.status, 409);
     let ids = import(&home, 3);
     home.json(["edit", &ids[0], &ids[1], "--trash", "on"]);
-    home.json(["purge", &ids[0], "--last-copy", &ids[0]]);
+    home.json(["purge", &ids[0], "--yes", "--last-copy", &ids[0]]);
     let name = home.json(["show", &ids[0]])["name"]
         .as_str()
         .unwrap()

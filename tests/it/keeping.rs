@@ -32,7 +32,7 @@ pub(crate) fn until_gone(path: &Path) {
 
 fn purge(home: &Household, id: &str) -> Value {
     home.json(["edit", id, "--trash", "on"]);
-    home.json(["purge", id, "--last-copy", id])
+    home.json(["purge", id, "--yes", "--last-copy", id])
 }
 
 #[test]

@@ -31,6 +31,7 @@ mod documented_commands;
 mod dump;
 mod empty_battery;
 mod errors;
+mod exact_names;
 mod export;
 mod file_systems;
 mod first_day;

@@ -73,7 +73,7 @@ fn rated(home: &Household, arguments: &[&str]) -> Vec<String> {
 }
 
 /// Runs `kinfolio` at a terminal, where somebody types `answer`; nothing, where there is no `script`.
-fn at_terminal(home: &Household, args: &[&str], answer: &str) -> Option<Ran> {
+pub(crate) fn at_terminal(home: &Household, args: &[&str], answer: &str) -> Option<Ran> {
     let command = home.command(args);
     let quoted =
         |word: &std::ffi::OsStr| format!("'{}'", word.to_str().unwrap().replace('\'', "'\\''"));
@@ -129,7 +129,7 @@ fn a_file_name_selects_only_that_file_and_not_other_search_matches() {
     let mut found = found["photos"].as_array().unwrap().iter();
     let photo = found.find(|one| one["name"] == "Canon.jpg").unwrap();
     let id = photo["id"].as_str().unwrap();
-    let purged = home.json(["purge", "Canon.jpg", "--last-copy", id]);
+    let purged = home.json(["purge", "Canon.jpg", "--yes", "--last-copy", id]);
     assert_eq!(purged["photos"], 1);
     assert_eq!(names(&home, "is:trashed").len(), PHOTOS as usize - 1);
 }

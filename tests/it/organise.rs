@@ -174,7 +174,7 @@ fn albums_people_and_fields_on_the_command_line() {
     let again = ["import", folder.to_str().unwrap(), "--album", "Best of"];
     assert_eq!(home.json(again)["duplicate"], 4);
     assert_eq!(home.json(["search", "album:\"best of\""])["total"], 4);
-    home.run(["albums", "rename", "Best of", "Summer 2019"])
+    home.run(["albums", "rename", "Best of", "Summer 2019", "--yes"])
         .succeeded();
     assert_eq!(
         home.json(["albums"])["albums"],

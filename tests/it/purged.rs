@@ -29,7 +29,8 @@ fn purge(home: &Household, client: &Client, ids: &[String]) {
         let _ = client.send("PATCH", &path, &trash).is(200);
     }
     let photos = ids.iter().map(String::as_str);
-    home.run(["purge"].into_iter().chain(photos)).succeeded();
+    home.run(["purge", "--yes"].into_iter().chain(photos))
+        .succeeded();
 }
 
 fn in_bucket(client: &Client, id: &str) -> bool {

@@ -212,7 +212,7 @@ fn purged_photos_are_not_restored() {
     let _ = client
         .send("PATCH", &path, &json!({ "trash": true }))
         .is(200);
-    home.run(["purge", id]).succeeded();
+    home.run(["purge", id, "--yes"]).succeeded();
     let stored = folder.join("originals").join(&id[..2]).join(&id[2..4]);
     house::settle();
     assert!(!stored.join(id).exists(), "it is gone from the bucket");

@@ -238,7 +238,7 @@ fn a_purge_deletes_on_all_devices_and_a_last_copy_must_be_named_explicitly() {
     assert_eq!(but_one.is(200).json()["photos"], 1);
     let kept = client.get(&format!("/api/v1/photos/{}", ids[1])).is(200);
     assert_eq!(kept.json()["purged"], false);
-    let purged = first.json(["purge", "is:trashed"]);
+    let purged = first.json(["purge", "is:trashed", "--yes"]);
     assert_eq!(
         (&purged["photos"], &purged["state"]),
         (&json!(1), &json!("committed"))
@@ -279,12 +279,12 @@ fn a_purge_deletes_on_all_devices_and_a_last_copy_must_be_named_explicitly() {
     let node = alone.serve();
     let trash = json!({ "query": "", "change": { "trash": true } });
     let _ = node.client().send("POST", "/api/v1/edits", &trash).is(200);
-    let refused = alone.run(["purge", "is:trashed"]);
+    let refused = alone.run(["purge", "is:trashed", "--yes"]);
     assert_eq!(refused.code, Some(1), "{refused:?}");
     assert!(refused.stderr.contains("2 of these photos"), "{refused:?}");
     assert!(alone.blob(&lone[0]).exists());
     alone
-        .run(["purge", &lone[0], "--last-copy", &lone[0]])
+        .run(["purge", &lone[0], "--yes", "--last-copy", &lone[0]])
         .succeeded();
     house::settle();
     assert!(!alone.blob(&lone[0]).exists(), "it is gone");

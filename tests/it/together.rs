@@ -66,12 +66,12 @@ fn concurrent_offline_edits_by_two_people_lose_no_photos() {
             keep(home, &best, &other);
             home.json(["edit", &captioned, "--trash", "on"]);
             home.json(["edit", &thrown, "--trash", "on"]);
-            home.json(["albums", "rename", "Sommer", "Urlaub"]);
+            home.json(["albums", "rename", "Sommer", "Urlaub", "--yes"]);
         },
         |home| {
             keep(home, &other, &best);
             home.json(["edit", &captioned, "--caption", "Oma"]);
-            home.json(["albums", "remove", "Urlaub"]);
+            home.json(["albums", "remove", "Urlaub", "--yes"]);
         },
     );
     for id in [&best, &other] {
@@ -105,7 +105,7 @@ fn a_photo_rescued_offline_survives_a_concurrent_purge() {
     apart(
         &mut three,
         |home| {
-            home.run(["purge", &rescued, &gone]).succeeded();
+            home.run(["purge", &rescued, &gone, "--yes"]).succeeded();
             house::settle();
             assert!(!home.blob(&rescued).exists() && !home.blob(&gone).exists());
         },

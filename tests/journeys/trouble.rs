@@ -73,7 +73,7 @@ fn a_photo_that_vanished_is_reported(kind: Kind) -> Result<(), Failure> {
     let told = |args: &[&str]| session.household.run(args).succeeded();
     told(&["edit", &photos[1], "--trash", "on"]);
     page.wait(&named("viewer-restore"))?;
-    told(&["purge", &photos[1], "--last-copy", &photos[1]]);
+    told(&["purge", &photos[1], "--yes", "--last-copy", &photos[1]]);
     page.until("it is told what happened to it", || {
         let body = said(page, &named("viewer"))?;
         Ok(body.contains("deleted on all devices").then_some(()))

@@ -168,7 +168,7 @@ impl Backup {
         for (name, photo) in [("purged.png", &purged), ("again.png", &again)] {
             import(name, photo);
             edit(photo, "--trash");
-            home.run(["purge", &sha256(photo)]).succeeded();
+            home.run(["purge", &sha256(photo), "--yes"]).succeeded();
             house::settle();
         }
         early.insert(import("again.png", &again));

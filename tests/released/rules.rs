@@ -26,12 +26,18 @@ fn rename_against_removal(three: &mut Three, from: &str, to: &str) -> Value {
 
     // Alone it can decide nothing, so its edit comes after that of the other two.
     assert!(three.nodes[2].take().unwrap().terminate().success());
-    let renamed = three.homes[0].json(["albums", "rename", from, to]);
+    let renamed = three.homes[0].json(["albums", "rename", from, to, "--yes"]);
     three.client(0).wait_for_commit(&renamed);
     for n in [0, 1] {
         assert!(three.nodes[n].take().unwrap().terminate().success());
     }
-    let removed = three.homes[2].json(["albums", "remove", to]);
+    // The first release has no `--yes`, and does not ask.
+    let remove = ["albums", "remove", to, "--yes"];
+    let is_updated = three.homes[2]
+        .run(["albums", "remove", "--help"])
+        .stdout
+        .contains("--yes");
+    let removed = three.homes[2].json(&remove[..3 + usize::from(is_updated)]);
     assert_eq!(removed["state"], "pending", "{removed}");
     for n in 0..3 {
         three.start(n);

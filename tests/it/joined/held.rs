@@ -148,7 +148,7 @@ fn removing_a_shared_album_ends_its_link_at_once() {
             if name != "Lake" {
                 pc.run(["albums", "rename", "Lake", name]).succeeded();
             }
-            pc.run(["albums", "remove", name]).succeeded();
+            pc.run(["albums", "remove", name, "--yes"]).succeeded();
         });
 
         let new = backup.restore("New");

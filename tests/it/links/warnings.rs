@@ -85,8 +85,9 @@ fn a_change_is_held_back_exactly_if_a_link_would_show_more() {
     // A merge needs consent even from those who do not ask.
     let merged = client.send("PATCH", "/api/v1/albums/Lake", &json!({ "name": "Home" }));
     merged.is_problem(409, "shown_through_link");
+    let unasked = home.run(["albums", "rename", "Lake", "Home"]);
+    assert_eq!((unasked.code, visitor.ids().len()), (Some(1), 1));
     for (command, code, shown) in [
-        (vec!["albums", "rename", "Lake", "Home"], 1, 1),
         (vec!["edit", &hidden, "--hide", "off"], 1, 1),
         (vec!["edit", &hidden, "--hide", "off", "--yes"], 0, 2),
         (vec!["albums", "rename", "Lake", "Home", "--yes"], 0, 3),

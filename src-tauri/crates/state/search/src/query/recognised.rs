@@ -421,6 +421,25 @@ mod tests {
     }
 
     #[test]
+    fn an_exact_query_takes_suggestions_only_to_leave_photos_out() {
+        let asks = |text: &str| {
+            let mut asks = false;
+            let mut query = Query::parse(text).unwrap().exactly();
+            let found = query.recognise::<()>(&mut |_| {
+                asks = true;
+                Ok(Vec::new())
+            });
+            found.is_ok() && asks
+        };
+        for text in ["person:a", "dog", "match:forms person:a", "--person:a"] {
+            assert!(!asks(text), "{text}");
+        }
+        for text in ["-person:a", "-dog", "-(tag:b OR person:a)", "thing:dog"] {
+            assert!(asks(text), "{text}");
+        }
+    }
+
+    #[test]
     fn every_finding_that_leaves_a_photo_out_asks_for_its_other_files() {
         let asks_for_parts = |text: &str| {
             let mut asks = false;
