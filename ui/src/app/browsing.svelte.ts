@@ -8,7 +8,6 @@ import { Navigation } from '../navigation/navigation.svelte';
 import type { Page } from '../navigation/pages';
 import { SavedSearches } from '../search/saved.svelte';
 import { SearchState } from '../search/search.svelte';
-import { normalised } from '../search/tokens';
 import { DragState } from '../selection/drag.svelte';
 import { SelectionState } from '../selection/selection.svelte';
 import { Preferences } from '../settings/preferences.svelte';
@@ -49,12 +48,7 @@ export class Browsing {
     this.onThisDay = new OnThisDay(backend, () => this.timeline.months);
     this.stories = new Stories(backend, notices);
     this.news = new News(backend, () => phone.about?.name);
-    this.search = new SearchState(
-      backend,
-      trouble,
-      (query) => this.navigation.noteSearch(query),
-      (query) => this.saved.list.some((one) => normalised(one.query) === query),
-    );
+    this.search = new SearchState(backend, trouble, (query) => this.navigation.noteSearch(query));
     this.saved = new SavedSearches(backend, {
       notify: (text, tone, action) => notices.notify(text, tone, action),
       trouble,

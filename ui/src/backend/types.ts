@@ -102,7 +102,7 @@ export type Bounds = [number, number, number, number];
 export type Sort = 'newest' | 'oldest' | 'relevance';
 
 export interface SearchOptions {
-  /** Whether plurals, parts of words and sentences count. Without it, a query means the same as in an edit. */
+  /** Whether typos, parts of names and sentences count. Without it, a query means the same as in an edit. */
   forms?: boolean;
   /** Asks for the further photos that a model takes for the query, in place of the matches. */
   guesses?: boolean;

@@ -22,12 +22,14 @@ describe('a name', () => {
     });
   }
 
-  const known = ['Sea', 'sea/north', 'Été'].map((name) => ({ name, count: 1 }));
+  const known = ['Sea', 'sea/north', 'Été', 'दादा'].map((name) => ({ name, count: 1 }));
   const twins: [string, string | null, string | null][] = [
     ['sea', null, 'Sea'],
     ['Sea', null, 'Sea'],
     ['sea', 'Sea', null],
-    ['ete', null, 'Été'],
+    ['ete', null, null],
+    ['E\u0301TE\u0301', null, 'Été'],
+    ['दादी', null, null],
     ['north', null, null],
   ];
   for (const [name, from, twin] of twins) {

@@ -29,15 +29,16 @@ export function faultOf(list: NameList, name: string): NameFault | null {
 }
 
 /**
- * A different label that a search could not distinguish from `name`, for example because only case or accents differ.
+ * Another label with this name, apart from letter case and Unicode normalisation. Accents count, so Ba is not Bà.
  * Renaming a label to such a variant of its own name is allowed.
  */
 export function twinOf(name: string, known: readonly Counted[], from: string | null): Counted | null {
-  const folded = fold(name);
-  const twins = known.filter((one) => one.name !== from && fold(one.name) === folded);
+  const key = keyOf(name);
+  const twins = known.filter((one) => one.name !== from && keyOf(one.name) === key);
   return twins.find((one) => one.name === name) ?? twins[0] ?? null;
 }
 
-function fold(name: string): string {
-  return name.normalize('NFKD').replace(/\p{M}/gu, '').toLocaleLowerCase();
+/** The form in which the library compares names. A capital sigma has two small forms. */
+function keyOf(name: string): string {
+  return name.normalize('NFD').toLowerCase().replaceAll('ς', 'σ');
 }

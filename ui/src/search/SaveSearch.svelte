@@ -44,13 +44,17 @@
     return saved.save({ name: wanted, query: await stored() });
   }
 
-  /** A stored search means more than its words only if it says so, which older versions cannot read. */
+  /**
+   * A saved search can become a smart album, which matches exactly. So it asks for more than its words only if these
+   * find nothing, as with the sentence “photos of Anna in Hamburg”.
+   */
   async function stored(): Promise<string> {
-    const { answered, total } = search.found;
-    if (answered !== query || search.selecting === query) return query;
-    for (const plainer of [query, `match:forms ${query}`])
-      if ((await backend.search(plainer, { limit: 1 })).total === total) return plainer;
-    return search.selecting;
+    const { answered, total, archived } = search.found;
+    if (answered !== query) return query;
+    const plain = archived > 0 ? `match:unarchived ${query}` : query;
+    const finds = async (text: string) => (await backend.search(text, { limit: 1 })).total > 0;
+    if (total === 0 || (await finds(plain))) return plain;
+    return (await finds(`match:positions ${plain}`)) ? `match:positions ${plain}` : plain;
   }
 </script>
 

@@ -15,7 +15,6 @@ import {
   sameThing,
   split,
   termOf,
-  tokenise,
   written,
   type Term,
 } from './tokens';
@@ -48,32 +47,17 @@ export class SearchState {
   private debounce: ReturnType<typeof setTimeout> | undefined;
 
   private readonly note: (query: string) => void;
-  /** Whether the results include other forms of the words. Those of a stored search do not. */
-  private hasForms = $state(false);
   /** Whether the results on the screen include the archive. */
   private hasArchive = $state(false);
-  private readonly isStored: (query: string) => boolean;
 
   /** `note` is called with the current search, and with an empty string when it ends. */
-  constructor(
-    backend: Backend,
-    trouble: (error: unknown) => void,
-    note: (query: string) => void,
-    isStored: (query: string) => boolean = () => false,
-  ) {
+  constructor(backend: Backend, trouble: (error: unknown) => void, note: (query: string) => void) {
     this.note = note;
-    this.isStored = isStored;
     const search = async (query: string, options: SearchOptions) => {
-      const forms =
-        !this.isStored(query) &&
-        tokenise(query).some(
-          ({ kind, text }) => kind === 'word' || /^(place:[^"]|thing:|person:)/i.test(text),
-        );
       const archived =
         options.cursor || options.guesses ? this.hasArchive : this.showsArchive || isAboutAll(query);
-      const page = await backend.search(query, { ...options, forms, archived });
-      if (!options.signal?.aborted && !options.cursor && !options.guesses)
-        [this.hasForms, this.hasArchive] = [forms, archived];
+      const page = await backend.search(query, { ...options, forms: true, archived });
+      if (!options.signal?.aborted && !options.cursor && !options.guesses) this.hasArchive = archived;
       return page;
     };
     // The search box shows errors in the query.
@@ -93,9 +77,9 @@ export class SearchState {
     this.typed = typed;
   }
 
-  /** The query with which an edit or an export gets the photos that are shown. */
+  /** The query with which an edit or an export gets the photos that are shown, and not only the exact matches. */
   get selecting(): string {
-    const modes = (this.hasForms ? 'match:positions ' : '') + (this.hasArchive ? '' : 'match:unarchived ');
+    const modes = this.hasArchive ? 'match:shown ' : 'match:shown match:unarchived ';
     return modes + (this.found.answered ?? '');
   }
 

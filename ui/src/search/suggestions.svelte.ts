@@ -162,10 +162,12 @@ export class Suggestions {
     if (!(field in FACETS)) return [];
     const list = FACETS[field as keyof typeof FACETS];
     // If the remaining query is incomplete, use the values of the whole library.
-    const page = await this.sources.backend.search(query, { limit: 1, signal }).catch((error: unknown) => {
-      if (isAbort(error) || signal.aborted) throw error;
-      return this.sources.backend.search('', { limit: 1, signal });
-    });
+    const page = await this.sources.backend
+      .search(query, { limit: 1, forms: true, signal })
+      .catch((error: unknown) => {
+        if (isAbort(error) || signal.aborted) throw error;
+        return this.sources.backend.search('', { limit: 1, signal });
+      });
     return (page.facets?.[list] ?? []).map(({ name, count }) => {
       return { field, name, count, query: written({ not: false, field, value: name }) };
     });

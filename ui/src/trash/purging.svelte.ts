@@ -3,7 +3,7 @@
  * library refuses to delete these without listing them, so their records are read here.
  */
 import { codeOf, messageOf, type Backend } from '../backend/backend';
-import type { Photo, PhotoSelection } from '../backend/types';
+import type { Photo } from '../backend/types';
 import type { PhotoActions, Subject } from '../selection/actions.svelte';
 
 /** The number of ids per page, and of records to read in parallel. */
@@ -34,11 +34,16 @@ export class Purging {
   private readonly subject: () => Subject;
   private found = $state.raw<readonly LastCopy[]>([]);
   private stopped = false;
+  /** What a query found when the dialog opened. A photo that somebody trashes after that was not agreed to. */
+  private readonly shown: Promise<ReadonlySet<string>>;
 
   constructor(backend: Backend, actions: PhotoActions, subject: () => Subject) {
     this.backend = backend;
     this.actions = actions;
     this.subject = subject;
+    this.shown = this.matching().then((ids) => new Set(ids));
+    // `go` reports the error.
+    this.shown.catch(() => undefined);
   }
 
   /** Deletes the photos. The last copies on display count as confirmed. */
@@ -47,7 +52,7 @@ export class Purging {
     this.busy = true;
     this.fault = null;
     try {
-      const which = await this.named();
+      const which = { ids: await this.ids() };
       await this.actions.purge(
         { ...this.subject(), which },
         this.last.map(({ id }) => id),
@@ -106,13 +111,13 @@ export class Purging {
     }
   }
 
-  /** The photos to delete. The API accepts ids or a query without exceptions, so exceptions are resolved here. */
-  private async named(): Promise<PhotoSelection> {
-    const { which } = this.subject();
-    return 'query' in which && which.except ? { ids: await this.ids() } : which;
+  /** The photos to delete. */
+  private async ids(): Promise<string[]> {
+    const shown = await this.shown;
+    return (await this.matching()).filter((id) => shown.has(id));
   }
 
-  private async ids(): Promise<string[]> {
+  private async matching(): Promise<string[]> {
     const { which } = this.subject();
     if ('ids' in which) return which.ids;
     const except = new Set(which.except);
