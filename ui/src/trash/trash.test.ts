@@ -30,7 +30,6 @@ afterEach(() => {
   cleanup();
 });
 
-const ALL = { query: 'is:trashed' };
 const LAST_COPY = new BackendError('last_copy', 'some have no other good copy', { status: 409 });
 
 describe('the trash', () => {
@@ -125,13 +124,22 @@ describe('permanent deletion', () => {
     await fireEvent.click(await screen.findByTestId('purge-go'));
     const shown = await screen.findAllByTestId('last-copy');
     expect(shown.map((one) => one.dataset['photoId'])).toEqual(last);
-    expect(backend.purge).toHaveBeenCalledExactlyOnceWith(ALL, []);
+    expect(backend.purge).toHaveBeenCalledExactlyOnceWith({ ids }, []);
     expect(screen.getByTestId('purge-go')).toHaveProperty('disabled', true);
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('purge-agree'));
     await fireEvent.click(screen.getByTestId('purge-go'));
     await waitFor(() => expect(screen.queryByTestId('ask-purge')).toBeNull());
-    await expectSent(backend.purge, ALL, last);
+    await expectSent(backend.purge, { ids }, last);
+  });
+
+  it('does not delete a photo that reached the trash while the question was open', async () => {
+    const [backend, ids] = await open(2);
+    await fireEvent.click(screen.getByTestId('trash-purge-all'));
+    const go = await screen.findByTestId('purge-go');
+    backend.setResults('is:trashed', backend.photos.slice(0, 3));
+    await fireEvent.click(go);
+    await expectSent(backend.purge, { ids }, []);
   });
 
   it('leaves out what was left out of the selection', async () => {
