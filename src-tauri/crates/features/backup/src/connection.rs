@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 use kinfolio_backup_branches::{as_store_error, store_error};
 use kinfolio_backup_store::{Address, BackupKeys, BackupStore, BackupStoreError, Contents};
-use kinfolio_catalog::{FileHash, Settings};
+use kinfolio_catalog::{FileHash, FolderId, Settings};
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::layout::Layout;
@@ -35,6 +35,7 @@ use crate::knowledge::Knowledge;
 use crate::local::{FoundFolder, LocalFile, folder_of};
 use crate::marker::KnownHousehold;
 use crate::origin::RestoreSource;
+use crate::setup::expect_outside_library;
 use crate::work::Work;
 
 pub(crate) use finding::is_absent;
@@ -43,7 +44,7 @@ pub use state::{Disk, LateChanges, Status};
 /// The environment variable with the backup's address. It overrides the household's setting.
 const URL_VARIABLE: &str = "KINFOLIO_BUCKET_URL";
 
-/// The environment variable that, set to 1, turns on encryption for a new backup.
+/// The environment variable that demands encryption with 1. With 0, a new backup at [`URL_VARIABLE`] is not encrypted.
 const ENCRYPTED_VARIABLE: &str = "KINFOLIO_BUCKET_ENCRYPTED";
 
 /// The backup that is set for this device, if there is one. It exists before the core starts, because the core asks it
@@ -263,8 +264,12 @@ impl BackupConnection {
                     backup: store.to_string(),
                 }));
             }
-            (Contents::Plain | Contents::Nothing, false) => false,
-            (Contents::Encrypted, _) | (Contents::Nothing, true) => true,
+            (Contents::Plain, false) => false,
+            (Contents::Encrypted, _) => true,
+            (Contents::Nothing, _) => {
+                expect_outside_library(&self.root, url)?;
+                self.encrypts_new_backup()
+            }
         };
         let store = match self.seal(is_encrypted)? {
             Some(seal) => store.with_keys(seal, is_encrypted),
@@ -391,7 +396,19 @@ impl BackupConnection {
         self.disk_changes.send_modify(|times| *times += 1);
     }
 
-    /// Whether a new backup should be encrypted.
+    /// Whether a backup that is still empty gets encrypted. The household's settings say that for the household's
+    /// backup. Nobody has decided it for another backup that the environment names, so that one is, unless the
+    /// environment says no.
+    fn encrypts_new_backup(&self) -> bool {
+        let normal = |url: &String| Some(url.parse::<Address>().ok()?.to_string());
+        let own = self.url_override.as_ref().and_then(normal);
+        let is_own = own.is_some() && own != self.settings.borrow().backup;
+        let is_declined =
+            kinfolio_environment::variable(ENCRYPTED_VARIABLE).is_some_and(|value| value == "0");
+        self.should_encrypt() || is_own && !is_declined
+    }
+
+    /// Whether the backup has to be encrypted, so that one with unencrypted data is refused.
     fn should_encrypt(&self) -> bool {
         kinfolio_environment::variable(ENCRYPTED_VARIABLE).is_some_and(|value| value == "1")
             || self.settings.borrow().backup_encrypted
@@ -432,7 +449,7 @@ impl BackupConnection {
                     backup: found
                         .map(|found| found.address)
                         .or(address.ok().flatten().map(|address| address.to_string())),
-                    encrypted: self.should_encrypt(),
+                    encrypted: self.encrypts_new_backup(),
                     ..Status::default()
                 },
                 troubles: trouble
@@ -475,6 +492,20 @@ impl KnownBackup for BackupConnection {
             .folder
             .filter(|found| found.address == address)?
             .disk
+    }
+
+    fn is_beside(&self, folder: FolderId) -> bool {
+        self.local.get().beside.contains(&folder)
+    }
+
+    fn note_beside(&self, folder: FolderId, is_beside: bool) {
+        let saved = self.local.update(|local| {
+            local.beside.remove(&folder);
+            local.beside.extend(is_beside.then_some(folder));
+        });
+        if let Err(error) = saved {
+            tracing::warn!(%error, "cannot save which folders are on the backup's disk");
+        }
     }
 
     fn connected_name(&self) -> Option<String> {

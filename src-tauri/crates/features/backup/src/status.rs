@@ -2,6 +2,7 @@
 //! backup is behind this device's ledger and originals. It sends no request to a cloud.
 
 use kinfolio_core::backup_name::address_of;
+use kinfolio_core::copies::safety::SharedDisk;
 use kinfolio_core::household::peers;
 use kinfolio_core::services::KnownBackup;
 
@@ -51,12 +52,19 @@ pub fn status(backup: &Backup) -> Option<Status> {
             trouble
         }
     });
+    let is_on_own_disk = backup.connection().is_on_own_disk(address) == Some(true);
+    let shared_disk = match backup.connection().local().get().folder {
+        Some(found) if is_on_own_disk && found.is_disk_unknown => Some(SharedDisk::Unknown),
+        _ if is_on_own_disk => Some(SharedDisk::Library),
+        _ => counts.as_ref().and_then(|counts| counts.shared_disk),
+    };
     Some(Status {
         changes_behind,
         trouble,
         leaves_out_history: known.leaves_out_history,
         rehearsed_ms: known.rehearsed_ms,
-        is_on_own_disk: backup.connection().is_on_own_disk(address) == Some(true),
+        is_on_own_disk,
+        shared_disk,
         votes: backup.node().bucket_voter().is_some(),
         originals: counted.map(|counted| counted.stored.saturating_sub(status.lost)),
         // The count may be a moment old. Originals that arrived since must be stored, too.

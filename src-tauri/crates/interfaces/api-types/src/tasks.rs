@@ -79,9 +79,13 @@ pub struct BucketBody {
     /// Number of pending changes on this device that are missing in the bucket.
     #[serde(default)]
     pub changes_behind: u64,
-    /// Whether it is a folder on the library's own file system. Its copies then make no photo of this device safe.
+    /// Whether it is a folder on the library's physical disk, or may be. Its copies then make no photo of this device
+    /// safe.
     #[serde(default)]
     pub on_library_disk: bool,
+    /// What its folder shares a physical disk with on this device. Left out if nothing.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shared_disk: Option<super::backup::SharedDisk>,
     /// Number of originals that its provider has archived. A restore cannot read them, so they make no photo safe.
     #[serde(default)]
     pub archived: u64,
@@ -186,6 +190,7 @@ impl From<Status> for BucketBody {
             blocks_behind: status.blocks_behind,
             changes_behind: status.changes_behind,
             on_library_disk: status.is_on_own_disk,
+            shared_disk: status.shared_disk.map(Into::into),
             archived: status.archived,
             remarks: status.remarks.into_iter().map(Into::into).collect(),
             late: status.late.into_iter().map(LateChangesBody::from).collect(),

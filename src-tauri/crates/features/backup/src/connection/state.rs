@@ -3,6 +3,7 @@
 
 use kinfolio_backup_branches::joining::WaitReason;
 use kinfolio_backup_store::Remark;
+use kinfolio_core::copies::safety::SharedDisk;
 use kinfolio_messages::Trouble;
 use kinfolio_node::DeviceId;
 
@@ -55,8 +56,10 @@ pub struct Status {
     pub(crate) flushed_at: Option<(u64, usize)>,
     /// The count of disk changes when the originals were last compared with the records.
     pub(crate) checked: Option<u64>,
-    /// Whether the backup is a folder on the library's file system, so that one broken disk would destroy both.
+    /// Whether the backup is a folder that may be on the library's physical disk, so that one failure would destroy both.
     pub is_on_own_disk: bool,
+    /// Why the backup's folder is no second copy of some photos of this device, if it is not.
+    pub shared_disk: Option<SharedDisk>,
     /// How many originals have arrived on this device without a new photo, such as lost originals that were imported
     /// again.
     pub(crate) arrived: u64,

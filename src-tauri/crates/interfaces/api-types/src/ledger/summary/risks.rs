@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::concerns::{has_trouble, is_new_disk, paused_device, waits_for_network};
 use super::{Advice, AdviceId, Sentence, SentenceId, Tone};
+use crate::backup::SharedDisk;
 use crate::ledger::{LedgerStatus, MemberBody};
 use crate::tasks::BucketBody;
 
@@ -45,7 +46,7 @@ pub enum RiskKind {
 pub enum Remedy {
     /// There is none yet.
     SetUp,
-    /// It is on the library's disk.
+    /// It is on the disk of the photos, or may be.
     Move,
     /// It has a problem.
     Show,
@@ -131,7 +132,7 @@ fn risk(status: &LedgerStatus, sentence: Sentence, mut advice: Advice) -> Risk {
                 Some(Remedy::SetUp)
             }
             AdviceId::WaitForDevice if status.bucket.is_none() => Some(Remedy::SetUp),
-            AdviceId::SameDisk => Some(Remedy::Move),
+            AdviceId::SameDisk | AdviceId::UnknownDisk => Some(Remedy::Move),
             AdviceId::Repair | AdviceId::NewDisk => Some(Remedy::Show),
             _ => None,
         },
@@ -201,7 +202,7 @@ fn for_one_copy(status: &LedgerStatus) -> Advice {
             Some(off) => for_absent(status, off, AdviceId::SetUpOrTurnOn),
             None => AdviceId::SetUp.into(),
         },
-        Some(bucket) if bucket.on_library_disk => AdviceId::SameDisk.into(),
+        Some(bucket) if bucket.on_library_disk => for_shared_disk(bucket).into(),
         Some(bucket) if bucket.waiting == Some(0) && !is_here => AdviceId::KeepOriginals.into(),
         Some(_) => AdviceId::CopyingToBackup.into(),
     }
@@ -224,11 +225,22 @@ fn for_in_place(status: &LedgerStatus) -> Advice {
         AdviceId::BackingUpFolders
     } else if awaits_folder(status) {
         AdviceId::AwaitFolder
+    } else if bucket.shared_disk.is_some() {
+        for_shared_disk(bucket)
     } else if keepers(status, &status.device.id).next().is_some() {
         AdviceId::FoldersAndOtherPc
     } else {
         AdviceId::FoldersAndOnePc
     })
+}
+
+/// For a backup that one broken disk may destroy together with the photos.
+fn for_shared_disk(bucket: &BucketBody) -> AdviceId {
+    if bucket.shared_disk == Some(SharedDisk::Unknown) {
+        AdviceId::UnknownDisk
+    } else {
+        AdviceId::SameDisk
+    }
 }
 
 /// A PC that is off is normal life, until photos have waited for it for days.
@@ -245,7 +257,7 @@ fn for_absent(status: &LedgerStatus, device: &MemberBody, after_days: AdviceId) 
 fn for_stopped_backup(status: &LedgerStatus, bucket: &BucketBody) -> Option<Advice> {
     let has_failed = bucket.failed > 0 && Some(bucket.failed) == bucket.waiting;
     Some(Advice::from(match bucket.disconnected {
-        true if bucket.on_library_disk => AdviceId::SameDisk,
+        true if bucket.on_library_disk => for_shared_disk(bucket),
         true if status.unsafe_for_days => AdviceId::ConnectDisk,
         true => AdviceId::WaitForDisk,
         false if is_new_disk(bucket) => AdviceId::NewDisk,

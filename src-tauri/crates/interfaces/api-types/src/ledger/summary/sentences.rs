@@ -174,6 +174,7 @@ pub enum AdviceId {
     ConnectDisk,
     Repair,
     SameDisk,
+    UnknownDisk,
     KeepOriginals,
     Resume,
     CopyingToDevice,

@@ -1,10 +1,13 @@
 //! What `kinfolio status` says about the copies of photos.
 
+use kinfolio_api_types::backup::SharedDisk;
 use kinfolio_api_types::ledger::LedgerStatus;
 use kinfolio_api_types::ledger::summary::{AdviceId, Summary};
 use kinfolio_api_types::safety::{AbsentBody, PlaceKind};
 
 use crate::output::{counted, grouped, safe};
+
+const UNKNOWN_DISK: &str = "the system cannot tell whether the backup is on another disk, so choose another disk, a network share or a cloud";
 
 /// How many photos are safe, and what to do about the others.
 pub(super) fn describe(status: &LedgerStatus, summary: &Summary) -> String {
@@ -28,14 +31,16 @@ pub(super) fn describe(status: &LedgerStatus, summary: &Summary) -> String {
         );
     }
     if in_place > backed_up {
-        let remedy = if status
-            .bucket
-            .as_ref()
-            .is_some_and(|bucket| bucket.new_versions > 0)
-        {
-            "back up their changed files with `kinfolio household --back-up-versions`"
-        } else {
-            "those files do not count, so a backup and another device must have them, or import them again as copies"
+        let backup = status.bucket.as_ref();
+        let remedy = match backup.and_then(|bucket| bucket.shared_disk) {
+            _ if backup.is_some_and(|bucket| bucket.new_versions > 0) => {
+                "back up their changed files with `kinfolio household --back-up-versions`"
+            }
+            Some(SharedDisk::Unknown) => UNKNOWN_DISK,
+            Some(_) => "the backup is on the same disk as your photos, so move it to another one",
+            None => {
+                "those files do not count, so a backup and another device must have them, or import them again as copies"
+            }
         };
         safe += &format!(
             "; {} left in place (is:only-copy): {remedy}",
@@ -62,6 +67,7 @@ pub(super) fn describe(status: &LedgerStatus, summary: &Summary) -> String {
         Some(AdviceId::SameDisk) => {
             "the backup is on the library's own disk, so move it to another one"
         }
+        Some(AdviceId::UnknownDisk) => UNKNOWN_DISK,
         Some(AdviceId::KeepOriginals | AdviceId::AwaitFolder) => {
             "they need a copy on a device as well as in the backup"
         }
