@@ -36,7 +36,7 @@ fn undoing(client: &Client) -> Value {
 #[test]
 fn removing_the_only_holder_of_originals_needs_confirmation() {
     let [(home, node), (laptop, other)] = Household::two();
-    home.json(["household", "--placement", "Here=on-demand"]);
+    home.json(["household", "--placement", "Here=on-demand", "--yes"]);
     let ids = import(&laptop, 3);
     let client = node.client();
     counted(&client, "Laptop", "sole_originals", 3);
@@ -44,7 +44,7 @@ fn removing_the_only_holder_of_originals_needs_confirmation() {
     assert_eq!(client.get(&path).status, 200, "it is known here");
     home.json(["edit", &ids[0], "--trash", "on"]);
     assert_eq!(undoing(&client)["gone"], 0);
-    let ran = home.run(["devices", "remove", "Laptop"]);
+    let ran = home.run(["devices", "remove", "Laptop", "--yes"]);
     assert_snapshot!("removing_the_only_holder", transcript(&home, &ran));
     drop(other);
 
@@ -72,7 +72,7 @@ fn a_placement_change_warns_of_originals_that_would_have_only_one_copy() {
     let [(home, node), (_laptop, _other)] = Household::two();
     import(&home, 4);
     counted(&node.client(), "Here", "paired_originals", 4);
-    let fewer = ["household", "--placement", "Here=on-demand"];
+    let fewer = ["household", "--placement", "Here=on-demand", "--yes"];
     let ran = home.run(fewer);
     assert_snapshot!("one_copy_left", transcript(&home, &ran));
     let all = home
@@ -146,7 +146,7 @@ fn a_device_needed_for_the_quorum_cannot_be_removed() {
     let nas = members.find(|one| one["name"] == "NAS").unwrap();
     assert_eq!(nas["reachable"], false, "it is missed");
     let home = &three.homes[0];
-    let ran = home.run(["devices", "remove", "Laptop"]);
+    let ran = home.run(["devices", "remove", "Laptop", "--yes"]);
     assert_snapshot!("removing_a_needed_voter", transcript(home, &ran));
     import(home, 1);
     house::settle();
@@ -154,6 +154,6 @@ fn a_device_needed_for_the_quorum_cannot_be_removed() {
     three.start(2);
     house::settle();
     three.homes[0]
-        .run(["devices", "remove", "Laptop"])
+        .run(["devices", "remove", "Laptop", "--yes"])
         .succeeded();
 }

@@ -9,8 +9,11 @@ use harness::http::Client;
 use harness::library::{Household, Node};
 use serde_json::{Value, json};
 
-fn set(url: &str) -> [(String, String); 1] {
-    [("KINFOLIO_BUCKET_URL".to_owned(), url.to_owned())]
+fn set(url: &str) -> [(String, String); 2] {
+    [
+        ("KINFOLIO_BUCKET_URL".to_owned(), url.to_owned()),
+        ("KINFOLIO_BUCKET_ENCRYPTED".to_owned(), "0".to_owned()),
+    ]
 }
 
 fn import(home: &Household, folder: &Path) -> Vec<String> {

@@ -47,7 +47,12 @@ impl BackupAddress {
     /// What a node is given.
     fn set(&self) -> Vec<(String, String)> {
         let url = ("KINFOLIO_BUCKET_URL".to_owned(), self.url.clone());
-        self.variables.iter().cloned().chain([url]).collect()
+        // A later value replaces this one.
+        let plain = ("KINFOLIO_BUCKET_ENCRYPTED".to_owned(), "0".to_owned());
+        [plain, url]
+            .into_iter()
+            .chain(self.variables.clone())
+            .collect()
     }
 }
 
@@ -246,7 +251,14 @@ fn restoring_from_a_moved_backup_reports_the_configured_address() {
     let new_place = BackupAddress::folder(&moved);
     let home = Household::found();
     import(&home, 1);
-    home.run(["household", "--bucket", &place.url]).succeeded();
+    home.run([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        &place.url,
+    ])
+    .succeeded();
     let node = home.serve();
     all_is_there(&node.client());
     let key = home.recovery_key();

@@ -54,6 +54,7 @@ fn settings_apply_on_all_devices_and_invalid_ones_are_rejected() {
         "90d",
         "--placement",
         "Laptop=recent:7",
+        "--yes",
     ]);
     assert_eq!(changed["scrub_every"], "2d");
     assert_eq!(changed["prune_after"], "90d");
@@ -204,7 +205,7 @@ fn a_device_drops_originals_that_another_holds_but_one_copy_always_remains() {
     assert_eq!(kept(&second), ids.len(), "the other one has all again");
     second.run(["verify", "--deep", "--json"]).succeeded();
     // Favourites come back.
-    first.json(["household", "--placement", "Here=recent:1"]);
+    first.json(["household", "--placement", "Here=recent:1", "--yes"]);
     house::settle();
     assert!(first.blob(&ids[0]).exists(), "the favourite is here");
     // What comes back to the device that had added it is known of as well.

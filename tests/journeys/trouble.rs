@@ -21,7 +21,7 @@ in_window_and_browser! {
 
 fn the_ui_waits_for_an_original_that_no_reachable_device_has(kind: Kind) -> Result<(), Failure> {
     let [(here, one), (laptop, other)] = Household::two();
-    here.json(["household", "--placement", "Here=on-demand"]);
+    here.json(["household", "--placement", "Here=on-demand", "--yes"]);
     let folder = laptop.large_sample("photos", 3);
     laptop.json(["import".as_ref(), folder.as_os_str()]);
     let photos = ids(&laptop);
