@@ -1,5 +1,6 @@
 //! Hidden and archived photos: imports, commands, the backup and older devices.
 
+mod awaited;
 mod callers;
 mod exports;
 mod held;

@@ -91,11 +91,6 @@ fn lowercase_name(path: &Path) -> String {
         .to_lowercase()
 }
 
-/// Whether a file is named like iCloud's `Photo Details.csv`, which says which photos in its folder are hidden.
-pub fn is_icloud_details_list(path: &Path) -> bool {
-    crate::exports::has_details_list_name(path)
-}
-
 /// The reason to show for a file that the caller has already decided to skip. This function does not make that
 /// decision, and returns a reason for any path.
 pub fn why_left_out(path: &Path) -> Message {

@@ -250,13 +250,13 @@ fn decoded(bytes: &[u8]) -> String {
 }
 
 /// The file name of a path, normalised for comparison: in lower case and in one Unicode normal form.
-fn folded_name(path: &Path) -> String {
+pub(crate) fn folded_name(path: &Path) -> String {
     kinfolio_formats::takeout::names::folded(
         &path.file_name().unwrap_or_default().to_string_lossy(),
     )
 }
 
-fn has_extension(path: &Path, extension: &str) -> bool {
+pub(crate) fn has_extension(path: &Path, extension: &str) -> bool {
     path.extension()
         .is_some_and(|actual| actual.eq_ignore_ascii_case(extension))
 }

@@ -20,6 +20,14 @@ use kinfolio_metadata::FileHash;
 /// Takeout cuts the name of a photo to this many characters, not counting the extension.
 const STEM_MAX: usize = 47;
 
+/// "Locked Folder" in some languages, normalised.
+#[rustfmt::skip]
+const LOCKED_FOLDERS: [&str; 12] = [
+    "locked folder", "gesperrter ordner", "dossier verrouillé", "carpeta bloqueada", "cartella bloccata",
+    "pasta trancada", "pasta bloqueada", "vergrendelde map", "folder zablokowany", "låst mapp", "låst mappe",
+    "ロックされたフォルダ",
+];
+
 /// What is needed to find the photo of a JSON file among the photos of earlier imports.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct LateJson {
@@ -101,10 +109,10 @@ pub fn album_title(path: &Path) -> Option<String> {
     takeout::album(&read_bounded(path, TAKEOUT_JSON_BYTES_MAX).ok()?, true)
 }
 
-/// Whether a folder is Google's Locked Folder, whose photos are hidden. The folder's name has to decide, because the
-/// JSON of a photo in it may be missing, or in another archive.
+/// Whether a folder is named like Google's Locked Folder. Inside a Takeout, `export_parts.rs` protects its photos in
+/// every language. The name also helps if somebody has taken the folder out of the Takeout.
 pub fn is_locked_folder(folder: &str) -> bool {
-    ["locked folder", "gesperrter ordner"].contains(&folder_name(folder).as_str())
+    LOCKED_FOLDERS.contains(&folder_name(folder).as_str())
 }
 
 /// Whether a file is the JSON of a photo in the Locked Folder. Such a file has to be hidden too, because it contains

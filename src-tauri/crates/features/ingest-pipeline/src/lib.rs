@@ -5,13 +5,16 @@
 //! becomes in the library, and records it.
 
 pub mod arriving;
+pub mod arriving_lists;
 pub mod backups;
+mod export_parts;
 mod exports;
 #[doc(hidden)]
 pub mod fuzzing;
 pub mod late_json;
 pub mod messages;
 pub mod other_libraries;
+mod picasa_hiding;
 pub mod pipeline;
 mod sidecar_finder;
 

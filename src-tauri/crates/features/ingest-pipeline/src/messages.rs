@@ -24,6 +24,7 @@ kinfolio_messages::messages! {
     EXPORT_UNREADABLE = "file.export_unreadable", "not all details in this file of an export could be used ({error}): download the export again, and import it unchanged";
     EXPORT_TOO_LARGE = "file.export_too_large", "this file of an export has too many details for the memory, so some albums, captions, favourites and dates are missing. If the export has several parts, import fewer at a time";
     HIDDEN_UNCLEAR = "file.hidden_unclear", "it was hidden, because iCloud's lists leave open whether it is one of the hidden photos. Open the page Hidden, and decide whether others may see it";
+    LIST_AWAITED = "file.list_awaited", "it was hidden, because the file of its export that says whether it is hidden has not arrived. Import all parts of the export, or open the page Hidden and decide whether others may see it";
     LIBRARY_IN_BROWSER = "file.library_in_browser", "it was hidden, because a browser cannot tell which photos of Apple Photos are hidden. Open the page Hidden, and decide whether others may see it. To get albums and names, import the library in the app on a PC";
     LIST_COLUMNS = "file.list_columns", "the columns of this list are not those that Apple writes, such as imgName and hidden. Download the export again, and import it unchanged";
     LIST_WITHOUT_FILES = "file.list_without_files", "rows of this list have no file among those imported ({count}): {names}. If the export has further parts, import all together";

@@ -38,7 +38,7 @@ use std::time::SystemTime;
 
 use crate::{late_json, messages};
 use jiff::tz::TimeZone;
-use kinfolio_formats::details::{Described, LibraryEntry};
+use kinfolio_formats::details::{Described, LibraryEntry, ListState};
 use kinfolio_formats::gpx;
 use kinfolio_formats::sidecars::SidecarDetails;
 use kinfolio_formats::taken::FileDates;
@@ -125,6 +125,15 @@ fn is_from_locked_folder(path: &Path, name: &str, folder: &str) -> bool {
         .next()
         .is_some_and(|ending| ending.eq_ignore_ascii_case("json"));
     late_json::is_locked_folder(folder) || is_json && late_json::is_hidden(path)
+}
+
+/// Whether the list that could hide a photo has been read. `by_folder` tells if none is among its `sidecars`.
+fn list_state(sidecars: &SidecarDetails, by_folder: impl FnOnce() -> ListState) -> ListState {
+    if sidecars.is_listed {
+        ListState::Read
+    } else {
+        by_folder()
+    }
 }
 
 /// Why a whole import stopped. The files that were reported before stay valid. A problem with a single file is no

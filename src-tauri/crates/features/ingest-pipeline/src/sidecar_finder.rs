@@ -26,8 +26,9 @@ use kinfolio_formats::sidecars::SidecarDetails;
 use kinfolio_formats::takeout::{self, JsonKind, names};
 use kinfolio_formats::{messages, picasa};
 
+use crate::picasa_hiding::PicasaHiding;
 use files::{Files, Photo, folded_name_without};
-pub(crate) use takeout_parts::{TakeoutParts, is_in_takeout};
+pub(crate) use takeout_parts::{TakeoutParts, below_takeout, is_in_takeout};
 
 /// Maximum number of JSON files that are read to find the title of a folder's album.
 const ALBUMS_MAX: usize = 16;
@@ -151,6 +152,7 @@ pub(crate) struct Listing {
     picasa: HashMap<String, Arc<Account>>,
     /// Whether Picasa's notes were left out because they exceed a limit.
     is_picasa_too_large: bool,
+    picasa_hiding: PicasaHiding,
     /// Auxiliary files that cameras and programs write for themselves, each with the video or photo that it belongs to.
     auxiliary_files: HashMap<PathBuf, PathBuf>,
     /// The MOI file of each video that has one.
@@ -172,6 +174,7 @@ impl Listing {
         let files = Files::in_folder(dir);
         let mut listing = Self {
             dir: dir.to_owned(),
+            picasa_hiding: PicasaHiding::on_disk(dir),
             ..Self::default()
         };
         for (photo, xmp, second_xmp) in files.sidecars() {
@@ -260,10 +263,16 @@ impl Listing {
     pub(crate) fn describing_files(&self, name: &OsStr) -> DescribingFiles {
         let sidecars = self.sidecars.get(name).cloned().unwrap_or_default();
         let is_photo = Photo::at(Path::new(name)).is_some();
+        let hiding = self.picasa_hiding.about(Path::new(name));
+        let (entry, doubt) = hiding
+            .map(|info| (Box::new(info.entry), info.advice))
+            .unzip();
+        let too_large = self.is_picasa_too_large && is_photo;
         DescribingFiles {
-            entry: None,
-            advice: (self.is_picasa_too_large && is_photo)
-                .then(|| messages::PICASA_TOO_LARGE.into()),
+            entry,
+            advice: doubt
+                .flatten()
+                .or(too_large.then(|| messages::PICASA_TOO_LARGE.into())),
             xmp: sidecars.xmp,
             second_xmp: sidecars.second_xmp,
             json: sidecars.json,

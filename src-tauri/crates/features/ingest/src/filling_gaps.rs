@@ -19,11 +19,12 @@ use kinfolio_core::error::Result;
 use kinfolio_core::household::settings::settings;
 use kinfolio_core::reading::earlier_values::Past;
 use kinfolio_formats::Described;
+use kinfolio_formats::details::ListState;
 use kinfolio_formats::xmp::packed;
 use kinfolio_messages::Message;
 
 use crate::record::{merge_labels, own_fields};
-use crate::{Ingest, messages};
+use crate::{Ingest, awaited_lists, messages};
 
 /// The details are written once this many photos wait.
 const WAITING_MAX: usize = 1_000;
@@ -61,7 +62,7 @@ pub(crate) fn change_of(ingest: &Ingest, described: Described) -> PhotoChange {
         title: described.title,
         rating: described.rating.filter(|rating| *rating > 0),
         favorite: described.favorite.then_some(true),
-        hidden: described.hidden.then_some(true),
+        hidden: (described.hidden || described.list == ListState::Read).then_some(described.hidden),
         archived: described.archived.then_some(true),
         taken_at: described.taken.map(|taken| taken.at.clamped()),
         position: position.map(Some),
@@ -265,7 +266,8 @@ fn merge_unless_conflicting(to: &mut PhotoChange, other: PhotoChange) -> Option<
     to.favorite = to.favorite.or(other.favorite);
     to.adjustments = to.adjustments.or(other.adjustments);
     to.separate = to.separate.or(other.separate);
-    to.hidden = to.hidden.or(other.hidden);
+    // Of two files that disagree, the one that hides the photo counts.
+    to.hidden = to.hidden.max(other.hidden);
     to.archived = to.archived.or(other.archived);
     to.taken_at = to.taken_at.or(other.taken_at);
     to.position = to.position.or(other.position);
@@ -283,16 +285,14 @@ fn take_display_changes(
     photo: &PhotoFile,
     incoming: &mut PhotoChange,
 ) -> Result<Vec<(Vec<FileHash>, PhotoChange)>> {
+    let mut changes = Vec::from_iter(awaited_lists::hiding_change(view, photo, incoming)?);
+    incoming.hidden = None;
     if !incoming.sets_visibility() && incoming.adjustments.is_none() && incoming.separate.is_none()
     {
-        return Ok(Vec::new());
+        return Ok(changes);
     }
     let past = Past::of(view, &photo.id)?;
     let visibility = PhotoChange {
-        hidden: incoming
-            .hidden
-            .take()
-            .filter(|_| !past.was_ever_set(|by| by.hidden.is_some())),
         archived: incoming
             .archived
             .take()
@@ -307,10 +307,9 @@ fn take_display_changes(
         separate: incoming.separate.take(),
         ..PhotoChange::default()
     };
-    Ok(vec![
-        (vec![photo.id], picture),
-        (view.files_of_photo(&photo.id)?, visibility),
-    ])
+    changes.push((vec![photo.id], picture));
+    changes.push((view.files_of_photo(&photo.id)?, visibility));
+    Ok(changes)
 }
 
 /// Finds the part of a file's details that is new. A value that the photo has had at any time is not new: either the

@@ -15,6 +15,7 @@
 
 mod admission;
 mod arrangements;
+mod awaited_lists;
 mod batch;
 pub mod check;
 mod contents;

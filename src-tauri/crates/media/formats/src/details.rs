@@ -29,7 +29,23 @@ pub use library_entry::LibraryEntry;
 pub use removed::Removed;
 
 /// The tag of the photos that wait for a person to say whether they are hidden. The page Hidden searches for it.
-const IN_DOUBT_TAG: &str = "Possibly hidden";
+pub const IN_DOUBT_TAG: &str = "Possibly hidden";
+
+/// The tag of the photos that another program has hidden.
+pub const HIDDEN_TAG: &str = "Hidden";
+
+/// Whether the list that says if a photo is hidden has been read. That list is the JSON file of a Takeout, or the CSV
+/// file of an iCloud export. It can be in another part of the download than the photo.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum ListState {
+    /// The photo is not from such an export.
+    #[default]
+    NoList,
+    /// The list has not arrived, so the photo may be a hidden one.
+    Awaited,
+    /// The list has been read, or is not needed to tell.
+    Read,
+}
 
 /// Details that people recorded about one photo, from all sources.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -52,6 +68,8 @@ pub struct Described {
     pub favorite: bool,
     /// Whether it is hidden.
     pub hidden: bool,
+    /// Whether `hidden` is the last word of the export that the photo is from.
+    pub list: ListState,
     /// Whether it is archived.
     pub archived: bool,
     /// The position from XMP or Takeout. [`kinfolio_metadata::Metadata::position`] combines it with EXIF.
@@ -146,7 +164,7 @@ pub struct DetailSources {
 impl Account {
     /// Takes over that another program has hidden or archived the photo. The tags find it on older devices too.
     pub(crate) fn with_visibility(mut self, hidden: bool, archived: bool) -> Account {
-        self.tags.extend(hidden.then(|| "Hidden".to_owned()));
+        self.tags.extend(hidden.then(|| HIDDEN_TAG.to_owned()));
         self.tags.extend(archived.then(|| "Archived".to_owned()));
         Account {
             hidden,
@@ -242,6 +260,7 @@ impl DetailSources {
             rating: all.rating,
             favorite: all.favorite,
             hidden: all.hidden,
+            list: ListState::NoList,
             archived: all.archived,
             position: all.position,
             altitude_m: all.altitude_m,

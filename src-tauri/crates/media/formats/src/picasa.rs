@@ -2,6 +2,8 @@
 //! captions and keywords of photos that are no JPEGs. It has a section for each photo, for each album, and for the
 //! names of people. This module does not access the folder.
 
+mod hiding;
+
 use std::cell::LazyCell;
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
@@ -15,6 +17,8 @@ use quick_xml::events::Event;
 
 use crate::details::{Account, words};
 use crate::takeout::names;
+
+pub use hiding::Hiding;
 
 /// The names that Picasa has given to this file.
 pub const FILES: [&str; 2] = [".picasa.ini", "Picasa.ini"];

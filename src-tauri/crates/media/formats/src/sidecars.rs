@@ -24,6 +24,8 @@ pub struct SidecarDetails {
     pub recorded: Option<Evidence>,
     /// What another program's library says about the other files of the photo.
     pub grouping: kinfolio_metadata::Grouping,
+    /// Whether an export's list about the photo or its album is among the files. Google's Locked Folder is no album.
+    pub is_listed: bool,
 }
 
 impl SidecarDetails {
@@ -32,6 +34,7 @@ impl SidecarDetails {
         if let Some(entry) = entry {
             self.details.sidecar = entry.account().or(self.details.sidecar);
             self.details.takeout.created = entry.dated_ms.map(Evidence::Instant);
+            self.is_listed |= entry.is_listed;
             self.grouping = entry.grouping.clone();
         }
         self
@@ -60,6 +63,7 @@ impl SidecarDetails {
                 _ => read.add_xmp(name, Ok(text.to_vec())),
             }
         }
+        read.is_listed |= !albums.is_empty();
         read.details.takeout.albums.extend(albums);
         read.with(entry.as_ref())
     }
@@ -100,6 +104,7 @@ impl SidecarDetails {
 
     /// Adds the album of the photo's folder and Picasa's notes. Call it after [`Self::add_json`], which replaces them.
     pub fn add_folder(&mut self, album: Option<&str>, picasa: Option<&Account>) {
+        self.is_listed |= album.is_some();
         self.details.takeout.albums.extend(album.map(str::to_owned));
         if let Some(notes) = picasa {
             self.details.takeout = std::mem::take(&mut self.details.takeout).or(notes.clone());
@@ -110,7 +115,10 @@ impl SidecarDetails {
     pub fn add_json(&mut self, name: &str, bytes: Result<Vec<u8>, String>) {
         let may_hide = mentions(&bytes, "inLockedFolder");
         match bytes.and_then(|bytes| takeout::photo(&bytes)) {
-            Ok(account) => self.details.takeout = self.checked(name, account.unwrap_or_default()),
+            Ok(account) => {
+                self.is_listed |= account.is_some();
+                self.details.takeout = self.checked(name, account.unwrap_or_default());
+            }
             Err(error) => self.miss(messages::TAKEOUT_UNUSED, name, error, may_hide),
         }
     }

@@ -187,6 +187,7 @@ pub(crate) fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> R
         recorded,
         grouping: _,
         xmp: sidecar,
+        is_listed: _,
     } = beside;
     let sniffed = classify(source, &mut warnings);
     let is_sound = sniffed.mime.starts_with("audio/");

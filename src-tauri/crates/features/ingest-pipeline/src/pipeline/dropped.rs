@@ -1,5 +1,5 @@
 //! Reads an export of iCloud, Facebook, Instagram or Flickr that somebody drops on a browser. `ingest/upload.rs` calls
-//! it before any photo is uploaded.
+//! it before any photo is uploaded. It also reads which photos Picasa has hidden.
 //!
 //! A browser uploads files one by one, but one text file of an export describes many photos. So the browser first sends
 //! all paths, and [`lists`] picks the text files among them. The browser sends those files, and [`details`] returns a
@@ -8,12 +8,14 @@
 use std::collections::{HashMap, HashSet};
 use std::path::Path;
 
+use kinfolio_formats::picasa;
 use kinfolio_messages::Message;
 
 use super::upload_plan::levels;
 use crate::exports::{ExportInfo, Exports, Files, has_details_list_name};
 use crate::messages;
 use crate::other_libraries;
+use crate::picasa_hiding::PicasaHiding;
 
 /// Returns the content of the text file at this position in the list of paths.
 pub type ReadText<'a> = dyn Fn(usize) -> Result<Vec<u8>, String> + 'a;
@@ -83,7 +85,11 @@ impl Files for Dropped<'_> {
 pub fn lists(paths: &[String]) -> Option<Vec<usize>> {
     let read = |_| Ok(Vec::new());
     let dropped = Dropped::new(paths, &read);
-    let is_list = |at: &usize| Exports::may_describe(&dropped, Path::new(&paths[*at]));
+    let is_list = |at: &usize| {
+        let path = Path::new(&paths[*at]);
+        Exports::may_describe(&dropped, path)
+            || picasa::FILES.iter().any(|name| path.ends_with(name))
+    };
     let lists = Vec::from_iter((0..paths.len()).filter(is_list));
     (!lists.is_empty() || !dropped.libraries.is_empty()).then_some(lists)
 }
@@ -112,8 +118,19 @@ pub fn details(paths: &[String], read: &ReadText<'_>) -> Vec<DroppedDetails> {
 pub(crate) fn export_infos(paths: &[String], read: &ReadText<'_>) -> Vec<(usize, ExportInfo)> {
     let dropped = Dropped::new(paths, read);
     let exports = Exports::read(&dropped, paths.iter().map(Into::into));
+    let read_if_dropped = |path: &Path| Some(read(*dropped.positions.get(path)?));
+    let mut picasa_by_folder = HashMap::new();
     let about = |(file, path): (usize, &String)| {
         let mut info = exports.about(&dropped, Path::new(path));
+        let folder = Path::new(path).parent().unwrap_or(Path::new(""));
+        let picasa = picasa_by_folder
+            .entry(folder.to_owned())
+            .or_insert_with(|| PicasaHiding::of(folder, read_if_dropped));
+        if let Some(hidden) = picasa.about(Path::new(path)) {
+            let info = info.get_or_insert_default();
+            info.entry.add(hidden.entry);
+            info.advice = hidden.advice.or(info.advice.take());
+        }
         if dropped.is_in_library(Path::new(path)) {
             info.get_or_insert_default()
                 .hide_in_doubt(messages::LIBRARY_IN_BROWSER);

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use crate::late_json::{self, DescribedPhoto, LateJson};
 use crate::sidecar_finder::{DescribingFiles, is_in_takeout};
-use kinfolio_formats::details::Described;
+use kinfolio_formats::details::{Described, ListState};
 use kinfolio_formats::names;
 use kinfolio_formats::sidecars::SidecarDetails;
 use kinfolio_metadata::FileHash;
@@ -59,7 +59,8 @@ impl Pipeline {
             let sidecars = SidecarDetails::sent(&photo.name, std::slice::from_ref(&bytes));
             let file = self.dates(&photo.name, None);
             let details = metadata::duplicate_details(source, &file, sidecars);
-            (photo, details)
+            let list = ListState::Read;
+            (photo, Described { list, ..details })
         };
         earlier.photos(&json).into_iter().map(described).collect()
     }
@@ -80,6 +81,7 @@ impl Pipeline {
         };
         let described = Described {
             albums: vec![title],
+            list: ListState::Read,
             ..Described::default()
         };
         let photos = earlier.in_folder(folder).into_iter();

@@ -13,9 +13,12 @@ use kinfolio_pixels::source::Source;
 use kinfolio_stores::metadata;
 use kinfolio_stores::original_store::Stored;
 
-use super::{Candidate, ImportError, KnownFile, Pipeline, Prepared, advice, is_from_locked_folder};
+use super::{
+    Candidate, ImportError, KnownFile, Pipeline, Prepared, advice, is_from_locked_folder,
+    list_state,
+};
 use crate::exports::has_details_list_name;
-use crate::messages;
+use crate::{export_parts, messages};
 
 impl Pipeline {
     /// Reads a stored upload: completely if it is new, and only its sidecars if the ledger has it already. The
@@ -56,8 +59,10 @@ impl Pipeline {
         let path = self.originals.path(&stored.id);
         let source = Source::new(&path, stored.size, None);
         let sidecars = SidecarDetails::sent(&name, sidecar_files).with(self.entry.as_ref());
+        let list = list_state(&sidecars, || export_parts::list_state(Path::new(&folder)));
         let (metadata, mut described) =
             self.inspect(source, &stored.id, &name, modified, sidecars, false)?;
+        described.list = list;
         described.hidden |= is_from_locked_folder(&path, &name, &folder);
         // A details list of iCloud that went through `dropped.rs` is marked as notes. Without that mark nobody has read
         // it, so the photos that it hides may be shown, and the receipt warns about that.
@@ -92,16 +97,16 @@ impl Pipeline {
             // The previews may show the damage.
             self.previews.remove(&stored.id)?;
         }
-        if sidecar_files.is_empty() && self.entry.is_none() {
-            return Ok(Described::default());
-        }
+        let folder = names::uploaded_folder(name);
         let name = names::uploaded(name);
-        let source = Source::new(&self.originals.path(&stored.id), stored.size, None);
         let sidecars = SidecarDetails::sent(&name, sidecar_files).with(self.entry.as_ref());
-        Ok(metadata::duplicate_details(
-            source,
-            &self.dates(&name, modified),
-            sidecars,
-        ))
+        let list = list_state(&sidecars, || export_parts::list_state(Path::new(&folder)));
+        let described = if sidecar_files.is_empty() && self.entry.is_none() {
+            Described::default()
+        } else {
+            let source = Source::new(&self.originals.path(&stored.id), stored.size, None);
+            metadata::duplicate_details(source, &self.dates(&name, modified), sidecars)
+        };
+        Ok(Described { list, ..described })
     }
 }

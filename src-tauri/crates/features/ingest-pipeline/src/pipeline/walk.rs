@@ -20,6 +20,7 @@ use kinfolio_messages::{Message, MessageText};
 use walkdir::{DirEntry, WalkDir};
 
 use super::doubt;
+use crate::export_parts::{children, in_all_parts};
 use crate::exports::{Exports, OnDisk};
 use crate::{backups, messages};
 
@@ -130,14 +131,10 @@ impl<'a> Walk<'a> {
                 .filter(|entry| entry.file_type().is_file())
                 .map(DirEntry::into_path);
             // Text files beside directly given files count too. A watched folder gives only its photos, but the list
-            // beside them says which are hidden.
+            // beside them, or in another part of the export, says which are hidden.
             let neighbours = self
-                .names
-                .keys()
-                .flat_map(fs::read_dir)
-                .flatten()
-                .flatten()
-                .map(|entry| entry.path())
+                .folders_of_given_files()
+                .flat_map(|folder| children(&folder))
                 .filter(|path| path.is_file());
             Exports::read(&self.on_disk, files.chain(neighbours))
         });
@@ -199,8 +196,12 @@ impl<'a> Walk<'a> {
                 )
             })
         });
-        let parents = self.names.keys().map(|folder| folder.to_path_buf());
-        parents.chain(subfolders)
+        self.folders_of_given_files().chain(subfolders)
+    }
+
+    /// The folders of the directly given files, also in the other parts of their export.
+    fn folders_of_given_files(&self) -> impl Iterator<Item = PathBuf> {
+        self.names.keys().flat_map(|folder| in_all_parts(folder))
     }
 
     /// Walks below `given`. Yields `Ok` for each folder and file that may be imported, and `Err` with the final result

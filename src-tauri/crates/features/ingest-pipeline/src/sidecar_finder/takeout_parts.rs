@@ -116,7 +116,7 @@ fn key(folder: &Path) -> Option<String> {
 }
 
 /// The normalised path below the innermost `Takeout` folder. Returns `None` outside of a Takeout.
-pub(super) fn below_takeout(folder: &Path) -> Option<String> {
+pub(crate) fn below_takeout(folder: &Path) -> Option<String> {
     let components = folder
         .iter()
         .map(|component| names::folded(&component.to_string_lossy()));

@@ -16,7 +16,8 @@ use tokio::time::Instant;
 
 use super::{Admission, Verdict};
 use crate::record::{self, ImportSource};
-use crate::same_picture;
+use crate::versions::EarlierFile;
+use crate::{awaited_lists, same_picture};
 
 /// Everything that is to be written about one new file.
 struct RecordPlan {
@@ -55,6 +56,11 @@ impl Admission {
         }
 
         let (earlier, must_hide) = self.find_earlier(&mut file).await?;
+        // A version keeps the state of its photo, and the copy of a hidden photo stays hidden whatever a list says.
+        let is_known_shot = earlier.as_ref().is_some_and(EarlierFile::is_same_shot);
+        if !must_hide && !is_known_shot && self.policy.rights.has_labels {
+            awaited_lists::hide_if_awaited(&mut file);
+        }
         file.described = self
             .policy
             .details_for_record(&ingest, file.described, must_hide)?;

@@ -23,7 +23,7 @@ use kinfolio_formats::names::escaped_path;
 use kinfolio_ingest_pipeline::arriving::{self, Arrival};
 use kinfolio_ingest_pipeline::other_libraries::is_apple_library;
 use kinfolio_ingest_pipeline::pipeline::reason;
-use kinfolio_ingest_pipeline::{messages, xmp_sidecars};
+use kinfolio_ingest_pipeline::{arriving_lists, messages, xmp_sidecars};
 use kinfolio_messages::Message;
 use sha2::{Digest, Sha256};
 use tokio::time::Instant;
@@ -205,7 +205,7 @@ impl Scanner {
                 continue;
             }
             let is_folder = kind.is_dir() || kind.is_symlink() && path.is_dir();
-            if arriving::is_temporary(&path)
+            if arriving::is_temporary(&path) && !arriving_lists::is_about_folder(&path)
                 || is_folder && is_passed_over(&path, true, Path::exists)
             {
                 self.left_out.add(&path, arriving::why_left_out(&path));
@@ -280,23 +280,20 @@ impl Scanner {
     fn ready(&mut self, now: Instant, is_read: &dyn Fn(&Path) -> bool) -> Vec<PathBuf> {
         let mut ready = Vec::new();
         let mut others = Vec::new();
-        let lists = self
-            .waiting
-            .keys()
-            .filter(|path| arriving::is_icloud_details_list(path));
-        // Photos wait while a list beside them, such as iCloud's `Photo Details.csv`, is being written. The list may
-        // say that they are hidden.
-        let with_new_list: BTreeSet<_> = lists
-            .filter_map(|list| Some(list.parent()?.to_owned()))
-            .collect();
+        let is_fresh = |file: &Waiting| file.due > now && file.trouble.is_none();
+        let files = self.waiting.iter();
+        let unfinished = arriving_lists::unfinished_folders(
+            files.map(|(path, file)| (path.as_path(), is_fresh(file))),
+        );
         let mut arrived_lists = Vec::new();
         let mut sidecars = BTreeSet::new();
         for (path, mut file) in std::mem::take(&mut self.waiting) {
-            let is_list = arriving::is_icloud_details_list(&path);
+            let is_list = arriving_lists::is_list(&path);
+            // A list that is still being written may say that the photo is hidden.
             let waits = !is_list
                 && path
                     .parent()
-                    .is_some_and(|folder| with_new_list.contains(folder));
+                    .is_some_and(|folder| unfinished.contains(folder));
             if ready.len() < BATCH && !waits {
                 let Some(fingerprint) = self.fingerprint(&path) else {
                     continue;
@@ -334,12 +331,8 @@ impl Scanner {
             }
             self.waiting.insert(path, file);
         }
-        // The photos may have come before the list that hides some of them.
-        for folder in arrived_lists.iter().filter_map(|list| list.parent()) {
-            let files = fs::read_dir(folder).into_iter().flatten().flatten();
-            let photos = files.map(|file| file.path());
-            self.import_again(photos.filter(|path| has_media_name(path)), now);
-        }
+        // The photos may have come before the list that hides or shows them.
+        self.import_again(arriving_lists::photos_of(&arrived_lists).into_iter(), now);
         // A new or changed sidecar is read by importing its photo again.
         for folder in BTreeSet::from_iter(sidecars.iter().filter_map(|path| path.parent())) {
             let pairs = xmp_sidecars(folder).into_iter();

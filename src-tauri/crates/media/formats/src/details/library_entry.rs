@@ -37,6 +37,8 @@ pub struct LibraryEntry {
     pub hidden: bool,
     /// Whether it is hidden only because the program's files leave that open.
     pub is_in_doubt: bool,
+    /// Whether the lists that could hide it have been read.
+    pub is_listed: bool,
     /// Whether it is archived.
     pub archived: bool,
     /// The capture time in ISO 8601, with or without an offset.
@@ -120,6 +122,7 @@ impl LibraryEntry {
         self.favorite |= other.favorite;
         self.hidden |= other.hidden;
         self.is_in_doubt |= other.is_in_doubt;
+        self.is_listed |= other.is_listed;
         self.archived |= other.archived;
         self.is_deleted |= other.is_deleted;
     }

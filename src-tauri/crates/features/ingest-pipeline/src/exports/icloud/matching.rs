@@ -18,6 +18,7 @@ use kinfolio_formats::messages::HIDDEN_IN_DOUBT;
 use super::details::{Details, Row, Rows};
 use super::names::{Names, stem};
 use super::{ByPath, PHOTOS, Unmatched, folder};
+use crate::export_parts::icloud_part;
 use crate::exports::{folded_name, has_extension};
 use crate::messages;
 use kinfolio_formats::endings::has_media_name;
@@ -75,6 +76,8 @@ pub(super) fn match_all<'a>(
         absent.entry(row.list).or_default().add(&row.name);
     }
     // These photos have no row. If a row is lost or unmatched anywhere, it may be the one that hides them.
+    let parts = folders_with_list.iter().filter_map(|one| icloud_part(one));
+    let parts_with_list = BTreeSet::from_iter(parts).len();
     for file in unlisted.into_iter().filter(|file| has_media_name(file)) {
         let has_list = folders_with_list.contains(folder(file));
         if may_lack_hidden_rows && (has_list || PHOTOS.contains(&&*folded_name(folder(file)))) {
@@ -83,6 +86,9 @@ pub(super) fn match_all<'a>(
         } else if has_list {
             let info = infos.entry(file.to_owned()).or_default();
             info.advice.get_or_insert(messages::NOT_LISTED.into());
+            // Its row may also be in the list of a part that has not arrived.
+            info.entry.is_listed =
+                icloud_part(folder(file)).is_none_or(|(_, count)| count <= parts_with_list);
         }
     }
     for (list, names) in absent {
@@ -127,6 +133,7 @@ fn assign<'a>(
             info.entry.favorite = row.is_favorite;
             info.entry.dated_ms = row.dated_ms;
             info.entry.hidden |= is_hidden;
+            info.entry.is_listed = true;
             // The rows are certainly about this file only if it alone has their exact name, or if one file has that
             // name and there are as many files as rows. `Scan 2.jpg` alone may be unrelated to a deleted `Scan.jpg`.
             let is_certain_match =
@@ -209,8 +216,11 @@ fn without_companions<'a>(
             infos.entry(file.to_path_buf()).or_default().entry.hidden = true;
             false
         }
-        Some(false) => !MOVIES.iter().any(|ending| has_extension(file, ending)),
-        None => true,
+        Some(false) if MOVIES.iter().any(|ending| has_extension(file, ending)) => {
+            infos.entry(file.to_path_buf()).or_default().entry.is_listed = true;
+            false
+        }
+        Some(false) | None => true,
     });
     unlisted
 }

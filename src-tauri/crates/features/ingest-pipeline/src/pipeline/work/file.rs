@@ -9,11 +9,12 @@ use std::sync::atomic::Ordering;
 use std::sync::mpsc::SyncSender;
 use std::time::SystemTime;
 
-use crate::late_json;
 use crate::sidecar_finder::DescribingFiles;
+use crate::{export_parts, late_json};
 use bytes::Bytes;
-use kinfolio_formats::details::Described;
+use kinfolio_formats::details::{Described, ListState};
 use kinfolio_formats::names::{escaped, escaped_path, uploaded};
+use kinfolio_formats::sidecars::SidecarDetails;
 use kinfolio_metadata::{FileHash, FileValues};
 use kinfolio_pixels::source::Source;
 use kinfolio_stores::metadata;
@@ -23,7 +24,7 @@ use super::{Finished, Job};
 use crate::messages;
 use crate::pipeline::{
     Candidate, ImportError, KnownFile, Outcome, Prepared, Presence, Refusal, SourceFile,
-    SourceSidecar, advice, archives, is_from_locked_folder, walk,
+    SourceSidecar, advice, archives, is_from_locked_folder, list_state, walk,
 };
 
 /// A file to import.
@@ -76,6 +77,12 @@ impl<'a> FileToImport<'a> {
             folder,
             describing_files,
         }
+    }
+
+    /// Whether the list that could hide this file has been read.
+    fn list_state(&self, sidecars: &SidecarDetails) -> ListState {
+        let folder = self.source.parent().unwrap_or(self.source);
+        list_state(sidecars, || export_parts::list_state_on_disk(folder))
     }
 
     /// This file as a duplicate of the original `id`.
@@ -248,14 +255,12 @@ impl Job<'_> {
     ) -> Result<Option<Prepared>, ImportError> {
         let size = content.size();
         let is_compared = self.pipeline.duplicates.knows_path(&file.path);
-        let (metadata, mut described) = self.pipeline.inspect(
-            content,
-            &id,
-            &file.name,
-            modified,
-            file.describing_files.read(),
-            is_compared,
-        )?;
+        let sidecars = file.describing_files.read();
+        let list = file.list_state(&sidecars);
+        let (metadata, mut described) =
+            self.pipeline
+                .inspect(content, &id, &file.name, modified, sidecars, is_compared)?;
+        described.list = list;
         let advice = advice(file.source, &file.name, &file.folder, &metadata);
         described.hidden |= is_from_locked_folder(file.source, &file.name, &file.folder);
         // The files of an archive that was in the Locked Folder are hidden too.
@@ -352,10 +357,11 @@ impl Job<'_> {
     ) -> KnownFile {
         let mut described = Described::default();
         let mut values = None;
+        let sidecar_details = file.describing_files.read();
+        let list = file.list_state(&sidecar_details);
         if !file.describing_files.is_empty() {
             let dates = self.pipeline.dates(&file.name, modified);
             let content = || Source::new(file.source, size, bytes.cloned());
-            let sidecar_details = file.describing_files.read();
             if sidecar_details.xmp.is_some() {
                 values = Some(metadata::values_of(
                     content(),
@@ -370,7 +376,7 @@ impl Job<'_> {
         }
         KnownFile {
             source: self.source_file(file, size, modified, values),
-            ..file.as_known(id, described)
+            ..file.as_known(id, Described { list, ..described })
         }
     }
 

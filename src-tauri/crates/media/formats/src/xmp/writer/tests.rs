@@ -302,6 +302,7 @@ fn exiftool_reads_the_same_values() {
         adjustments: None,
         album_places: Vec::new(),
         hidden: false,
+        list: crate::details::ListState::NoList,
         archived: false,
         tags: list(&["holiday/greece & co", "מִשְׁפָּחָה", "\"quoted\" <tag>", "a|b/🌞"]),
         albums: list(&["Summer 2019"]),

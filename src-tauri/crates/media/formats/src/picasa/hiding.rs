@@ -1,0 +1,87 @@
+//! Reads which photos Picasa has hidden. This does not need the other details, so it also works for a file that has too
+//! many of them.
+
+use std::collections::HashSet;
+
+use super::{lines, text};
+use crate::takeout::names::folded;
+
+/// How the word "hidden" begins in the languages of Picasa.
+///
+/// Picasa hides a folder by moving it into the collection "Hidden Folders", and records only the name of that
+/// collection. People make and name collections themselves, so nothing but the name tells a hidden folder from others.
+#[rustfmt::skip]
+const HIDDEN: [&str; 40] = [
+    "hidden", "ausgeblendet", "versteckt", "verborgen", "masqué", "caché", "ocult", "amaga", "nascost", "ascuns",
+    "dold", "skjult", "piilo", "rejtett", "gizli", "ukryt", "skryt", "skriv", "skrit", "slēpt", "paslėpt",
+    "скрыт", "скрит", "скрив", "сакрив", "прихован", "κρυφ", "מוסתר", "مخفي", "छिप", "छुप", "ซ่อน", "ẩn",
+    "tersembunyi", "nakatago", "隐藏", "隱藏", "非表示", "隠し", "숨",
+];
+
+/// The hidden photos of one folder.
+#[derive(Debug, Default)]
+pub struct Hiding {
+    is_folder_hidden: bool,
+    /// The normalised names of the photos that are hidden one by one.
+    photos: HashSet<String>,
+}
+
+impl Hiding {
+    /// Adds the marks in one of [`FILES`](super::FILES).
+    pub fn add(&mut self, bytes: &[u8]) {
+        let text = text(bytes);
+        let mut section = "";
+        for line in lines(&text) {
+            if let Some(name) = line
+                .strip_prefix('[')
+                .and_then(|rest| rest.strip_suffix(']'))
+            {
+                section = name;
+            } else if let Some((key, value)) = line.split_once('=') {
+                let is = |name: &str| key.trim().eq_ignore_ascii_case(name);
+                if is("hidden") && value.trim().eq_ignore_ascii_case("yes") {
+                    self.photos.insert(folded(section));
+                } else if is("P2category") || is("category") {
+                    let collection = folded(value);
+                    self.is_folder_hidden |= HIDDEN.iter().any(|word| collection.contains(word));
+                }
+            }
+        }
+    }
+
+    /// Whether the file with this name is hidden, by itself or with its folder.
+    pub fn hides(&self, name: &str) -> bool {
+        self.is_folder_hidden || !self.photos.is_empty() && self.photos.contains(&folded(name))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn photos_and_folders_are_hidden_in_any_language() {
+        for (text, expected) in [
+            (
+                "[A.JPG]\r\nhidden=yes\r\n[b.jpg]\r\nhidden=no",
+                [true, false],
+            ),
+            ("[Picasa]\nP2category=Hidden Folders", [true, true]),
+            ("[Picasa]\nP2category=Dossiers masqués", [true, true]),
+            ("[Picasa]\ncategory=Скрытые папки", [true, true]),
+            (
+                "[Picasa]\nP2category=Ordner auf Datenträger",
+                [false, false],
+            ),
+            (
+                "[Picasa]\nname=Hidden valley\n[a.jpg]\ncaption=hidden=yes",
+                [false, false],
+            ),
+        ] {
+            let mut hiding = Hiding::default();
+            hiding.add(text.as_bytes());
+            let hidden = ["a.jpg", "b.jpg"].map(|name| hiding.hides(name));
+            assert_eq!(hidden, expected, "{text}");
+        }
+    }
+}
