@@ -75,10 +75,9 @@ async fn begin(
         sidecars: false,
         adobe_names: false,
         embed: false,
-        update_exif: false,
         file_times: true,
         album: None,
-        every_album: false,
+        every_album: None,
     };
     let job = export::start(library.exporter(), request).await?;
     let job = export::ended(library.exporter(), job.id).await?;

@@ -2,6 +2,7 @@
 //! are no pictures, and what a Google Takeout says beside its photos. What cannot come out is named.
 
 mod bad_input;
+mod closed;
 mod folders;
 mod round_trip;
 mod videos;

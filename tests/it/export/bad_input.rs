@@ -47,14 +47,14 @@ fn system_what_cannot_be_sent_is_listed_in_an_export_and_in_a_zip() {
         home.folder("no programs").display().to_string(),
     )]);
     edit(&home, "hidden.gif", &json!({ "hidden": true }));
-    let failed = export(&home, "out", "--jpeg --clean-videos")["failed"].take();
+    let failed = export(&home, "out", "--jpeg")["failed"].take();
     assert_eq!(
         codes(&failed),
         json!({ "film.mp4": "copy_needs_ffmpeg", "huge.png": "no_preview", "lost.png": "original_missing", "track.gpx": "unknown_content" })
     );
     assert_eq!(
         Vec::from_iter(files(&home.folder("out")).keys()),
-        ["good.jpg", "hidden.jpg"]
+        ["good.jpg"]
     );
 
     let own = unzip(

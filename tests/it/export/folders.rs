@@ -194,13 +194,17 @@ fn corrections_reach_exif_iptc_and_the_time_of_the_file() {
                 &json!({ "query": "", "change": change }),
             )
             .is(200);
-        let warned = export(&home, "out", "--embed --update-exif --file-times")["warned"].take();
+        let warned = export(&home, "out", "--embed --originals")["warned"].take();
         assert_eq!(
             json!([warned[0]["name"], warned[0]["code"], warned[1]]),
             json!(["tif.tif", "exif_not_updated", null])
         );
-        // A run without the flag must not bring the old values back.
-        export(&home, "out", "--embed --file-times");
+        // A second run must not bring the old values back.
+        export(
+            &home,
+            "out",
+            "--embed --originals --update-exif --file-times",
+        );
         for name in ["jpg.jpg", "png.png", "webp.webp"] {
             let [original, copy] = ["in", "out"].map(|folder| home.folder(folder).join(name));
             let text = String::from_utf8_lossy(&fs::read(&copy).unwrap()).into_owned();

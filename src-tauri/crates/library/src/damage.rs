@@ -106,10 +106,9 @@ pub async fn get_back(library: &Library, folder: &Path, to: PathBuf) -> Result<J
         sidecars: false,
         adobe_names: false,
         embed: false,
-        update_exif: false,
         file_times: true,
         album: None,
-        every_album: false,
+        every_album: None,
     };
     kinfolio_export::start(library.exporter(), request).await
 }

@@ -5,12 +5,10 @@
 //! not allow the original, a picture is drawn again as a JPEG, and a video is rewritten into a new container. Other
 //! files cannot be cleaned, so most of them are refused.
 //!
-//! A rewritten video loses its GPS tracks, subtitles, chapters and XMP. Without `clean_videos`, a video that is sent
-//! with its place leaves as its original, unless it names people who are to be left out, or somebody has changed its
-//! position.
+//! A rewritten video loses its GPS tracks, subtitles, chapters and XMP.
 //!
-//! Details are embedded in files of up to 256 MB, whose pixels stay the same. When EXIF and IPTC are corrected, a
-//! changed position removes the names of places. If a file cannot be corrected, the export warns about it.
+//! Details are embedded in files of up to 256 MB, whose pixels stay the same. EXIF and IPTC are corrected too, and a
+//! changed position removes the names of places. `removed.rs` deals with the files that cannot be corrected.
 
 use std::fs;
 use std::path::Path;
@@ -35,7 +33,7 @@ use tokio_util::io::ReaderStream;
 use crate::details::{Details, taken};
 use crate::error::ExportError;
 use crate::purpose::{AsIs, Keeps, Purpose};
-use crate::{Exporter, drawing};
+use crate::{Exporter, drawing, for_others};
 
 /// Bytes that are read from a file at once.
 const PIECE_BYTES: usize = 256 << 10;
@@ -89,13 +87,50 @@ pub async fn make(
     }
     kinfolio_core::reading::photo::expect_content(&exporter.view(), &photo)?;
     photo.name = name(&photo, purpose);
-    let mut warning = None;
-    let is_original = leaves_as_is(exporter, &photo, purpose).await?
+    let is_original = leaves_as_is(&photo, keeps)?
         && (purpose != Purpose::LinkOriginals
             || choose_agreed_version(exporter, &mut photo).await?);
-    let content = if is_original {
-        Content::Original
-    } else if photo.is_picture() {
+    if !is_original {
+        return cleaned(exporter, photo, purpose).await;
+    }
+    Ok(PhotoCopy {
+        photo,
+        content: Content::Original,
+        warning: None,
+    })
+}
+
+/// Makes the copy of a file that a request has named by its id. Other people get the file that the app shows, if the
+/// named one could show more.
+///
+/// # Errors
+/// As for [`make`].
+pub async fn make_named(
+    exporter: &Exporter,
+    mut photo: PhotoFile,
+    purpose: Purpose,
+) -> Result<PhotoCopy> {
+    if matches!(purpose, Purpose::Send(_)) {
+        let id = photo.id;
+        let sent = exporter.read(move |view| for_others::sent_file(view, id));
+        let sent = sent.await?;
+        if sent != id {
+            photo = exporter.record(sent, purpose).await?;
+        }
+    }
+    make(exporter, photo, purpose).await
+}
+
+/// Draws a picture again, or rewrites a video. The copy has nothing from the metadata of the file but what the purpose
+/// keeps of the photo's current details.
+pub(crate) async fn cleaned(
+    exporter: &Exporter,
+    mut photo: PhotoFile,
+    purpose: Purpose,
+) -> Result<PhotoCopy> {
+    let keeps = purpose.keeps();
+    let mut warning = None;
+    let content = if photo.is_picture() {
         let drawn = drawing::jpeg(exporter, &photo, purpose).await?;
         warning = drawn.warning(&photo, keeps);
         describe_copy(
@@ -117,10 +152,7 @@ pub async fn make(
 
 /// Whether the original itself leaves the library. Returns false if a cleaned copy has to be made, and an error if
 /// neither is allowed.
-async fn leaves_as_is(exporter: &Exporter, photo: &PhotoFile, purpose: Purpose) -> Result<bool> {
-    let keeps = purpose.keeps();
-    // Without `clean_videos`, videos are treated as in earlier releases, on which scripts may rely.
-    let keeps_legacy_videos = matches!(purpose, Purpose::Send(choices) if !choices.clean_videos);
+fn leaves_as_is(photo: &PhotoFile, keeps: Keeps) -> Result<bool> {
     Ok(match (keeps.as_is, photo.metadata.kind) {
         (AsIs::All, _) => true,
         (AsIs::Unedited, _) => !photo.is_picture() || photo.adjustments.is_none(),
@@ -130,17 +162,6 @@ async fn leaves_as_is(exporter: &Exporter, photo: &PhotoFile, purpose: Purpose) 
             true
         }
         (AsIs::Never, Kind::File) => return Err(ExportError::UnknownContent.into()),
-        (AsIs::Never, Kind::Video) if keeps_legacy_videos && keeps.place => {
-            let id = photo.id;
-            let added = exporter.read(move |view| Ok(view.added(&id)?)).await?;
-            // If somebody has corrected or removed the position, the original would reveal the old one.
-            let has_other_place =
-                photo.metadata.position.is_some() && photo.metadata.position != photo.position;
-            !has_other_place && (keeps.people || added.is_some_and(|file| file.people.is_empty()))
-        }
-        (AsIs::Never, Kind::Video) if keeps_legacy_videos && photo.metadata.position.is_some() => {
-            return Err(ExportError::VideoHasPlace.into());
-        }
         (AsIs::Never, Kind::Photo | Kind::Raw | Kind::Video) => false,
     })
 }
@@ -298,13 +319,12 @@ impl PhotoCopy {
             .boxed())
     }
 
-    /// The bytes of the original with `details` embedded. Returns `None` if the file is too large for that, or if its
+    /// The bytes of the original with `details` in its XMP, EXIF and IPTC. Returns `None` if the file is too large for that, or if its
     /// format cannot hold them.
     pub(crate) async fn with_embedded_details(
         &self,
         exporter: &Exporter,
         details: Details,
-        updates_exif: bool,
     ) -> Result<Option<Bytes>> {
         let PhotoFile {
             id,
@@ -321,15 +341,11 @@ impl PhotoCopy {
             .try_collect::<Vec<_>>()
             .await?
             .concat();
-        let write = if updates_exif {
-            embed::with_corrected_exif
-        } else {
-            embed::with_details
-        };
         exporter
             .tasks()
             .blocking(move || {
-                Ok(write(&file, &id, details.sidecar.as_deref(), &details.now).map(Bytes::from))
+                let sidecar = details.sidecar.as_deref();
+                Ok(embed::with_corrected_exif(&file, &id, sidecar, &details.now).map(Bytes::from))
             })
             .await
     }

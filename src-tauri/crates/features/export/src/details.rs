@@ -306,14 +306,18 @@ fn removed(photo: &PhotoFile, past: &Past) -> Removed {
         .values_from_files()
         .flat_map(|change| change.fields.keys());
     let fields = fields.filter(|name| !photo.fields.iter().any(|field| field.0 == **name));
+    let is_caption_removed = photo.caption.is_empty() && had(|change| change.caption.is_some());
     Removed {
         tags: labels(LabelKind::Tags, &photo.tags),
         albums: labels(LabelKind::Albums, &photo.albums),
         people: labels(LabelKind::People, &photo.people),
         fields: fields.cloned().collect(),
-        caption: photo.caption.is_empty() && had(|change| change.caption.is_some()),
+        caption: is_caption_removed,
+        // The removed caption may have been the file's title, because a title without a caption is read as the caption.
         title: photo.title.is_empty()
-            && (!photo.metadata.title.is_empty() || had(|change| change.title.is_some())),
+            && (is_caption_removed
+                || !photo.metadata.title.is_empty()
+                || had(|change| change.title.is_some())),
         rating: photo.rating == 0 && had(|change| change.rating.is_some()),
         favorite: !photo.favorite && had(|change| change.favorite.is_some()),
         position: photo.position.is_none()

@@ -43,11 +43,6 @@ pub enum ExportError {
         /// The folder.
         path: PathBuf,
     },
-    /// A video contains its position, the copy must not, and the caller has not allowed rewriting videos.
-    #[error(
-        "this video contains its place: add --clean-videos to remove it, or export it with the place"
-    )]
-    VideoHasPlace,
     /// A video has to be rewritten to remove its metadata, and ffmpeg is not installed.
     #[error(
         "this video may contain its place, and ffmpeg is needed to remove it: install ffmpeg, or export the original"
@@ -87,15 +82,6 @@ pub enum ExportError {
     /// A warning: the original is animated or has several pages, and the JPEG copy has only the first.
     #[error("the copy has only the first frame or page: use the original for the others")]
     FirstFrame,
-    /// A warning: a copy for other people is uncropped, although another file of the same photo is cropped. For
-    /// example, the raw file beside a cropped JPEG still shows what was cut off.
-    #[error(
-        "this file belongs to a cropped photo, and shows all of it: delete it before you pass the folder on"
-    )]
-    Uncropped,
-    /// A warning: a copy for other people is of a hidden photo.
-    #[error("this photo is hidden: delete its copy if other people must not see it")]
-    Hidden,
     /// A warning: the version that is shown is lost or out of reach, so another version was exported.
     #[error(
         "another version of it was exported, because the one that is shown cannot be read: connect its disk or start its PC, and export again"
@@ -142,7 +128,6 @@ impl FeatureError for ExportError {
             | Self::FolderMissing(_)
             | Self::LeftAlone(..)
             | Self::OtherDisk { .. } => Code::Conflict("export_folder"),
-            Self::VideoHasPlace => Code::Conflict("video_has_place"),
             Self::NoFfmpeg => Code::Conflict("copy_needs_ffmpeg"),
             Self::VideoNotCopied(_) => Code::Conflict("video_not_copied"),
             Self::NotDrawn(_) => Code::NotFound("no_preview"),
@@ -152,8 +137,6 @@ impl FeatureError for ExportError {
             Self::Smaller { .. } => Code::Conflict("copy_smaller"),
             Self::NameTaken(_) => Code::Conflict("copy_renamed"),
             Self::FirstFrame => Code::Conflict("copy_first_frame"),
-            Self::Uncropped => Code::Conflict("copy_uncropped"),
-            Self::Hidden => Code::Conflict("copy_hidden"),
             Self::OtherVersion => Code::Conflict("other_version"),
             Self::SidecarLeft => Code::Conflict("sidecar_left"),
             Self::TimeNotSet => Code::Conflict("time_not_set"),

@@ -18,21 +18,16 @@ use kinfolio_stores::file_check::hash;
 
 use crate::Request;
 use crate::copy::{Content, PhotoCopy};
-use crate::purpose::Purpose;
+use crate::purpose::{DRAWN, Purpose};
 
 /// A word in the mark of an original with embedded details: it was written for [`Purpose::Export`], so a drawn copy
 /// replaces it once the photo is edited. Copies from releases before bbfd3aa have no mark.
 const SHOWN: &str = "shown";
-/// A word in the same mark: the EXIF and IPTC of the copy were corrected too.
-const CORRECTED: &str = "corrected";
 
 /// The mark for an original with embedded details. [`Purpose::drawn_kind`] is the mark for a drawn copy.
-pub(crate) fn embedded_kind(purpose: Purpose, is_corrected: bool) -> String {
-    let words = [
-        (purpose == Purpose::Export).then_some(SHOWN),
-        is_corrected.then_some(CORRECTED),
-    ];
-    words.into_iter().flatten().collect::<Vec<_>>().join(" ")
+pub(crate) fn embedded_kind(purpose: Purpose) -> String {
+    let kind = (purpose == Purpose::Export).then_some(SHOWN);
+    kind.unwrap_or_default().to_owned()
 }
 
 /// What is at the path of a copy, in the cases in which the export may use that path.
@@ -44,8 +39,6 @@ pub(crate) enum Existing {
     Same,
     /// The original with details that an earlier export has embedded. It is written again with the current details.
     Embedded,
-    /// Like `Embedded`, with corrected EXIF. It is corrected again, so that a removed place does not return.
-    Corrected,
     /// An unchanged copy from an earlier export of the photo, which is replaced.
     Outdated,
 }
@@ -79,10 +72,7 @@ pub(crate) fn classify(path: &Path, copy: &PhotoCopy, request: &Request) -> Opti
         _ if kind == purpose.drawn_kind() && purpose != Purpose::Originals => {
             Some(Existing::Outdated)
         }
-        Content::Original if request.embed && kind.contains(CORRECTED) => Some(Existing::Corrected),
-        Content::Original if request.embed && (kind == SHOWN || kind.is_empty()) => {
-            Some(Existing::Embedded)
-        }
+        Content::Original if request.embed && !kind.starts_with(DRAWN) => Some(Existing::Embedded),
         // The photo was unedited when it was last exported, and is edited now.
         Content::Drawn(_)
             if request.embed && kind.contains(SHOWN) && purpose == Purpose::Export =>

@@ -18,11 +18,14 @@ mod disk;
 mod drawing;
 mod error;
 mod existing;
+mod for_others;
+mod hidden;
 mod list;
 pub mod messages;
 mod names;
 mod progress;
 mod purpose;
+mod removed;
 mod run;
 mod selecting;
 mod template;
@@ -39,7 +42,7 @@ use kinfolio_common::hex_id;
 use kinfolio_core::copies::substitutes;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::event::Listener;
-use kinfolio_core::reading::query::{self, Searcher};
+use kinfolio_core::reading::query::Searcher;
 use kinfolio_core::reading::selection::Selection;
 use kinfolio_core::services::PhotoFiles;
 use kinfolio_core::tasks::jobs::{self, Entry, Jobs};
@@ -52,9 +55,10 @@ use tokio_util::sync::CancellationToken;
 pub use details::xmp;
 pub use drawing::whole;
 pub use error::ExportError;
+pub use hidden::HiddenFiles;
 pub use list::{ListRequest, Separators, photo_list, write_photo_list};
 pub use purpose::{Purpose, SendOptions};
-pub use selecting::check;
+pub use selecting::{check, count_hidden};
 pub use template::{ParseTemplateError, TEMPLATE, Template};
 pub use zip::{DownloadPermit, zip};
 
@@ -80,16 +84,15 @@ pub struct Request {
     /// Whether the sidecar of a raw file is called `Nikon.xmp` instead of `Nikon.NEF.xmp`.
     pub adobe_names: bool,
     /// Whether the metadata is written into the copies, where their format has a place for it.
-    /// Others get a sidecar.
+    /// Others get a sidecar. The date, place and caption are also corrected in EXIF and IPTC.
     pub embed: bool,
-    /// Whether embedding also corrects the date, place and caption in the EXIF and IPTC of the copies.
-    pub update_exif: bool,
-    /// Whether each file gets the date of its photo as its modification time.
+    /// Whether each written file gets the date of its photo as its modification time.
     pub file_times: bool,
     /// The album that is exported, for `{album}`. By default it is one that the query names, or else a photo's first.
     pub album: Option<String>,
-    /// Whether a photo is written once for each of its albums.
-    pub every_album: bool,
+    /// With `{album}`: whether a photo is written once for each of its albums. By default it is, unless `album` or the
+    /// query names an album.
+    pub every_album: Option<bool>,
 }
 
 /// The status of an export. Once it is done, `exported + present + failed_count = found`.
@@ -101,6 +104,8 @@ pub struct Job {
     pub state: JobState,
     /// The number of files to export.
     pub found: u64,
+    /// The hidden files among those that the selection has found.
+    pub hidden: HiddenFiles,
     /// The number of files that were written.
     pub exported: u64,
     /// How many of `exported` are edited photos, which were written as a JPEG instead of their original.
@@ -178,6 +183,7 @@ impl Job {
             id,
             state: JobState::Running,
             found: 0,
+            hidden: HiddenFiles::default(),
             exported: 0,
             present: 0,
             edited: 0,
@@ -299,9 +305,8 @@ impl Exports {
 /// # Errors
 /// The query is invalid, or the folder cannot be created.
 pub async fn start(exporter: &Exporter, request: Request) -> Result<Job> {
-    if let Selection::Query { query, .. } = &request.photos {
-        query::parse(exporter, query)?;
-    }
+    let is_for_family = request.purpose.keeps().details;
+    let leaving = hidden::exporter_for(exporter, &request.photos, is_for_family)?;
     let to = request.to.clone();
     let create_folder = move || {
         let created = fs::create_dir_all(&to);
@@ -312,7 +317,7 @@ pub async fn start(exporter: &Exporter, request: Request) -> Result<Job> {
     let (publisher, watcher) = watch::channel(job.clone());
     let stop = exporter.tasks().closing().child_token();
     exporter.state.jobs.add(watcher, stop.clone());
-    let run = run::run(exporter.clone(), request, publisher, stop);
+    let run = run::run(exporter.clone(), leaving, request, publisher, stop);
     let permit = exporter.power().begin(Work::Transfer);
     let run = async move {
         run.await;

@@ -16,12 +16,12 @@ use kinfolio_catalog::{FieldType, FileHash, Kind, PhotoFile, Precision, WallTime
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::household::settings::settings;
 use kinfolio_core::reading::photo;
-use kinfolio_core::reading::query::{Wanted, parse, search};
+use kinfolio_core::reading::query::{Wanted, search};
 use kinfolio_core::reading::selection::Selection;
 use kinfolio_environment::random;
 
 use crate::temporary_file::TemporaryFile;
-use crate::{ExportId, Exporter};
+use crate::{ExportId, Exporter, hidden};
 
 /// Photos that are read at a time.
 const PAGE_SIZE: usize = 1_000;
@@ -82,9 +82,9 @@ pub fn photo_list(
     exporter: &Exporter,
     request: ListRequest,
 ) -> Result<impl Stream<Item = Result<String>> + Send + 'static + use<>> {
-    if let Selection::Query { query, .. } = &request.photos {
-        parse(exporter, query)?;
-    }
+    // The first photos of the library are not "everything".
+    let is_complete = request.limit == u64::MAX;
+    let exporter = &hidden::exporter_for(exporter, &request.photos, is_complete)?;
     let fields = settings(exporter).fields;
     let mut names: Vec<String> = COLUMNS.map(str::to_owned).into();
     names.extend(fields.keys().map(|name| format!("field.{name}")));

@@ -7,6 +7,9 @@
 /// The longest edge of a visitor's picture for a whole screen, in pixels.
 const SCREEN_PX: u32 = 2560;
 
+/// The first word of [`Purpose::drawn_kind`].
+pub(crate) const DRAWN: &str = "drawn";
+
 /// What a copy is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
@@ -33,10 +36,6 @@ pub struct SendOptions {
     pub place: bool,
     /// Whether pictures have the names of people.
     pub people: bool,
-    /// Whether all videos are rewritten without their metadata. Otherwise videos are treated as in releases before
-    /// bbfd3aa: without `place`, a video with a known position is refused, and with `place`, most videos are sent as
-    /// they are.
-    pub clean_videos: bool,
 }
 
 /// Which photos leave as their originals, with all the metadata inside.
@@ -63,7 +62,7 @@ pub(crate) struct Keeps {
     pub(crate) details: bool,
     /// The file's own name. Otherwise the copy gets a neutral name.
     pub(crate) name: bool,
-    /// Whether a hidden photo is included, if the caller sees it.
+    /// Whether a hidden photo can be included. `hidden.rs` decides whether it is.
     pub(crate) hidden: bool,
 }
 
@@ -94,6 +93,6 @@ impl Purpose {
             details,
             ..
         } = self.keeps();
-        format!("drawn {} {place} {people} {details}", edge.unwrap_or(0))
+        format!("{DRAWN} {} {place} {people} {details}", edge.unwrap_or(0))
     }
 }

@@ -11,7 +11,7 @@ use std::mem;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use kinfolio_catalog::{Crop, FileHash, Kind, LabelKind};
+use kinfolio_catalog::{FileHash, Kind, LabelKind};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::reading::selection::Selection;
 use kinfolio_core::reading::{labels, query};
@@ -26,11 +26,14 @@ use crate::existing::{self, Existing};
 use crate::names::Names;
 use crate::progress::Progress;
 use crate::purpose::Purpose;
-use crate::{Exporter, Job, JobState, Request, selecting};
+use crate::{Exporter, Job, JobState, Request, removed, selecting};
 
 /// Runs an export to its end and publishes its progress. `stop` is cancelled when the user stops the export or the
 /// library closes.
+///
+/// `caller` sees the photos that the person who has started the export sees, and `exporter` those that may leave.
 pub(crate) async fn run(
+    caller: Exporter,
     exporter: Exporter,
     request: Request,
     publisher: watch::Sender<Job>,
@@ -47,7 +50,7 @@ pub(crate) async fn run(
         device: 0,
         was_disk_full: false,
     };
-    let result = export.export_all().await;
+    let result = export.export_all(&caller).await;
     // `stop` is also cancelled when the library closes. That counts as a failure, because the user did not ask for it.
     let is_cancelled_by_user =
         export.stop.is_cancelled() && !exporter.tasks().closing().is_cancelled();
@@ -99,7 +102,7 @@ struct Destination {
 
 impl Export<'_> {
     /// Waits for a free slot, selects the photos, and exports each of them.
-    async fn export_all(&mut self) -> Result<()> {
+    async fn export_all(&mut self, caller: &Exporter) -> Result<()> {
         let exporter = self.exporter;
         let request = Arc::clone(&self.request);
         let _slot = self.unless_stopped(exporter.state.acquire_slot()).await?;
@@ -112,7 +115,7 @@ impl Export<'_> {
             self.named_albums = names.filter(|name| query.names_album(name)).collect();
             self.named_albums.sort_by_key(String::len);
         }
-        if request.every_album && request.template.has_album() {
+        if self.writes_every_album() {
             for (name, album) in exporter.read(|view| Ok(view.albums()?)).await? {
                 // A search that is no longer valid shows no photos in the app either.
                 if let Some(search) = album
@@ -126,10 +129,12 @@ impl Export<'_> {
                 }
             }
         }
-        let photos = selecting::photos(exporter, request.photos.clone(), request.purpose);
-        let photos = self.unless_stopped(photos).await?;
-        self.progress
-            .change(|job| job.found = photos.iter().flatten().count() as u64);
+        let photos = selecting::exported_photos(caller, request.photos.clone(), request.purpose);
+        let (photos, hidden) = self.unless_stopped(photos).await?;
+        self.progress.change(|job| {
+            job.found = photos.iter().flatten().count() as u64;
+            job.hidden = hidden;
+        });
         for files in photos {
             self.export_photo(files).await?;
         }
@@ -146,7 +151,6 @@ impl Export<'_> {
                 Err(error) => self.fail(id, &name, &error)?,
             }
         }
-        self.warn_sender(&copies);
         let albums = self.albums(&copies);
         let request = Arc::clone(&self.request);
         // Choosing paths reads the disk, so `names` and `copies` move to a blocking thread and back.
@@ -195,6 +199,11 @@ impl Export<'_> {
         let mut copy = self
             .unless_stopped(copy::make(self.exporter, photo, self.request.purpose))
             .await?;
+        if self.request.embed && self.request.purpose == Purpose::Export {
+            copy = self
+                .unless_stopped(removed::without_removed(self.exporter, copy))
+                .await?;
+        }
         if is_earlier_version {
             self.progress.warn(id, name, ExportError::OtherVersion);
         }
@@ -204,27 +213,12 @@ impl Export<'_> {
         Ok(copy)
     }
 
-    /// Warns about the copies for other people that show more than the sender may expect: a hidden photo, or the
-    /// uncropped raw file or video of a cropped photo. The app sends only the file that it shows, but a command exports
-    /// every file that its query finds.
-    fn warn_sender(&mut self, copies: &[PhotoCopy]) {
-        let is_cropped = |copy: &PhotoCopy| copy.photo.adjustments.crop != Crop::default();
-        for copy in copies
-            .iter()
-            .filter(|_| !self.request.purpose.keeps().details)
-        {
-            let photo = &copy.photo;
-            if photo.hidden {
-                self.progress
-                    .warn(photo.id, &photo.name, ExportError::Hidden);
-            } else if photo.metadata.kind != Kind::File
-                && !is_cropped(copy)
-                && copies.iter().any(is_cropped)
-            {
-                self.progress
-                    .warn(photo.id, &photo.name, ExportError::Uncropped);
-            }
-        }
+    /// Whether a photo is written into the folder of each of its albums. Otherwise an export of all albums would have
+    /// albums that lack photos.
+    fn writes_every_album(&self) -> bool {
+        let request = &self.request;
+        let names_no_album = request.album.is_none() && self.named_albums.is_empty();
+        request.template.has_album() && request.every_album.unwrap_or(names_no_album)
     }
 
     /// The values of `{album}` with which the files of a photo are written. There is at least one value, which is empty
@@ -242,7 +236,7 @@ impl Export<'_> {
             .collect();
         albums.sort();
         albums.dedup();
-        if self.request.every_album && self.request.template.has_album() && !albums.is_empty() {
+        if self.writes_every_album() && !albums.is_empty() {
             return albums;
         }
         let named = self

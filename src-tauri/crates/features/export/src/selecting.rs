@@ -9,8 +9,9 @@ use kinfolio_core::error::Result;
 use kinfolio_core::reading::query::{self, Wanted, search};
 use kinfolio_core::reading::selection::{Selection, selected};
 
-use crate::Exporter;
+use crate::hidden::{self, HiddenFiles};
 use crate::purpose::Purpose;
+use crate::{Exporter, for_others};
 
 /// Photos in one page of search results.
 const PAGE_SIZE: usize = 1_000;
@@ -31,6 +32,37 @@ pub async fn check(exporter: &Exporter, selection: &Selection) -> Result<()> {
                 .map(drop)
         }
     }
+}
+
+/// How many hidden files a ZIP of this selection has, and how many it leaves out.
+///
+/// # Errors
+/// The query is invalid.
+pub async fn count_hidden(
+    exporter: &Exporter,
+    selection: Selection,
+    purpose: Purpose,
+) -> Result<HiddenFiles> {
+    if !exporter.view().shows_hidden() {
+        return Ok(HiddenFiles::default());
+    }
+    Ok(exported_photos(exporter, selection, purpose).await?.1)
+}
+
+/// As [`photos`], without the hidden files that the selection does not ask for.
+pub(crate) async fn exported_photos(
+    caller: &Exporter,
+    selection: Selection,
+    purpose: Purpose,
+) -> Result<(Vec<Vec<FileHash>>, HiddenFiles)> {
+    let exporter = hidden::exporter_for(caller, &selection, purpose.keeps().details)?;
+    let has_hidden = exporter.view().shows_hidden();
+    let mut photos = photos(caller, selection, purpose).await?;
+    let leave_out = move |view: &View| {
+        let counts = hidden::leave_out(view, has_hidden, &mut photos)?;
+        Ok((photos, counts))
+    };
+    caller.read(leave_out).await
 }
 
 /// The selected files in their order, with one list for the files of each photo.
@@ -57,13 +89,21 @@ pub(crate) async fn photos(
     let group = move |view: &View| {
         let mut ungrouped = ids.iter().copied().collect::<HashSet<_>>();
         let mut photos = Vec::new();
+        let mut sent = HashSet::new();
         for id in ids {
             if ungrouped.contains(&id) {
                 let mut files = view.files_of_photo(&id)?;
                 files.retain(|file| ungrouped.remove(file) || with_parts);
                 // The selected file may be none of the photo's current files, for example if it is an earlier version.
                 files.extend(ungrouped.take(&id));
-                photos.push(files);
+                if matches!(purpose, Purpose::Send(_)) {
+                    files = for_others::sent_files(view, &files)?;
+                    // Two versions of one file lead to the same copy.
+                    files.retain(|file| sent.insert(*file));
+                }
+                if !files.is_empty() {
+                    photos.push(files);
+                }
             }
         }
         Ok(photos)

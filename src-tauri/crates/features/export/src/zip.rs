@@ -29,7 +29,7 @@ use crate::error::ExportError;
 use crate::names::Names;
 use crate::purpose::Purpose;
 use crate::template::Template;
-use crate::{Exporter, selecting};
+use crate::{Exporter, hidden, selecting};
 
 /// The name of the list of missing files. The `!` makes it sort before the photos.
 const MISSING_LIST_NAME: &str = "! Missing files.txt";
@@ -104,6 +104,8 @@ struct Zip<P> {
 impl<P: DownloadPermit> Zip<P> {
     /// Writes all photos, then the list of missing files if there are any, and then the ZIP's directory.
     async fn write_all_photos(mut self, photos: Selection) -> io::Result<()> {
+        self.exporter = hidden::exporter_for(&self.exporter, &photos, self.purpose.keeps().details)
+            .map_err(io::Error::other)?;
         let mut names = Names::default();
         let template = Template::default();
         names.take(Path::new(MISSING_LIST_NAME));

@@ -8,7 +8,8 @@ use serde::{Deserialize, Serialize};
 use crate::Problem;
 
 selection_body! {
-    /// The photos to export, selected by ids or by a query.
+    /// The photos to export, selected by ids or by a query. A query finds hidden photos only if it has `is:hidden`, or
+    /// if it is empty and the format is not `jpeg`.
     pub struct ExportBody {
         /// Whether all files that belong to these photos are meant as well, such as the video of a Live Photo.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -28,18 +29,19 @@ selection_body! {
         /// Whether to write these details into the copies of JPEG, PNG and WebP files. Other files get an XMP file.
         #[serde(default)]
         pub embed: bool,
-        /// With `embed`: whether date, place and caption are also corrected or removed in EXIF and IPTC.
+        /// Has no effect: `embed` always corrects or removes the date, place and caption in EXIF and IPTC.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         pub update_exif: bool,
-        /// Whether each file gets the time of its photo.
-        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-        pub file_times: bool,
+        /// Whether each written file gets the time of its photo; true by default.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        pub file_times: Option<bool>,
         /// The value of `{album}`. By default it is an album that the query names, or else a photo's first one.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         pub album: Option<String>,
-        /// With `{album}`: whether a photo is written into each of its albums.
-        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-        pub every_album: bool,
+        /// With `{album}`: whether a photo is written into each of its albums. By default it is, unless `album` or the
+        /// query names an album.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        pub every_album: Option<bool>,
         /// The form of the files. By default, edited photos are JPEG and all others their originals.
         #[serde(default)]
         pub files: FormatBody,
@@ -47,7 +49,7 @@ selection_body! {
 }
 
 selection_body! {
-    /// The photos to download, selected by ids or by a query.
+    /// The photos to download, selected by ids or by a query. Hidden photos are treated as in an export.
     pub struct NewDownload {
         /// Whether all files that belong to these photos are meant as well, such as the video of a Live Photo.
         #[serde(default)]
@@ -67,6 +69,8 @@ selection_body! {
 pub struct DownloadBody {
     /// The path of the ZIP.
     pub url: String,
+    /// The hidden files in it.
+    pub hidden: u64,
 }
 
 /// The form of exported files.
@@ -90,7 +94,7 @@ pub struct FormatBody {
     /// With `jpeg`: whether the copies have the names of people.
     #[serde(default)]
     pub people: bool,
-    /// With `jpeg`: whether every video gets a new container. Otherwise one with a known position needs `place`.
+    /// Has no effect: with `jpeg`, every video gets a new container.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub clean_videos: bool,
 }
@@ -118,7 +122,7 @@ impl TryFrom<FormatBody> for Purpose {
             size,
             place,
             people,
-            clean_videos,
+            ..
         }: FormatBody,
     ) -> Result<Self, Problem> {
         match (format, size) {
@@ -128,7 +132,6 @@ impl TryFrom<FormatBody> for Purpose {
                 edge: size,
                 place,
                 people,
-                clean_videos,
             })),
             _ => {
                 let detail = "a size needs the format jpeg and at least 1 pixel: correct it, or leave it out";
@@ -139,7 +142,8 @@ impl TryFrom<FormatBody> for Purpose {
 }
 
 selection_body! {
-    /// The photos to list, selected by ids or by a query.
+    /// The photos to list, selected by ids or by a query. A query finds hidden photos only if it has `is:hidden`, or if
+    /// it is empty and there is no limit.
     #[derive(Default)]
     pub struct ListBody {
         /// Whether files that belong together, such as a Live Photo and its video, are one photo.
@@ -176,6 +180,12 @@ pub struct ExportJob {
     pub state: ExportState,
     /// Photos to export.
     pub found: u64,
+    /// Of those, hidden ones.
+    #[serde(default)]
+    pub hidden: u64,
+    /// Files that the query finds and that are left out, because they are hidden or may contain a hidden photo.
+    #[serde(default)]
+    pub hidden_left_out: u64,
     /// Processed photos: `exported + present + failed_count`.
     pub processed: u64,
     /// Originals written.
@@ -259,6 +269,8 @@ impl From<&Job> for ExportJob {
                 JobState::Failed => ExportState::Failed,
             },
             found: job.found,
+            hidden: job.hidden.included,
+            hidden_left_out: job.hidden.left_out,
             processed: job.processed(),
             exported: job.exported,
             present: job.present,

@@ -41,6 +41,9 @@ pub struct NamedPhoto {
     pub id: String,
     /// Whether it is in the trash.
     pub trashed: bool,
+    /// Whether it is hidden.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub hidden: bool,
 }
 
 impl From<FileNameMatches> for NameFound {
@@ -49,6 +52,7 @@ impl From<FileNameMatches> for NameFound {
         let photos = photos.map(|one| NamedPhoto {
             id: one.id.to_string(),
             trashed: one.trashed,
+            hidden: one.hidden,
         });
         Self {
             photos: photos.collect(),

@@ -456,6 +456,12 @@ impl Query {
         self.root.as_ref().is_some_and(|root| root.any(&names))
     }
 
+    /// Whether it has `is:hidden`, other than as an exclusion.
+    pub fn asks_for_hidden(&self) -> bool {
+        let root = self.root.as_ref();
+        root.is_some_and(|root| root.asks_for(Flag::Hidden, false))
+    }
+
     /// The empty query: every photo that is not in the trash.
     pub(crate) fn all() -> Query {
         Query::default()
@@ -510,6 +516,16 @@ impl Query {
 }
 
 impl Node {
+    fn asks_for(&self, flag: Flag, is_negated: bool) -> bool {
+        match self {
+            Node::And(nodes) | Node::Or(nodes) => {
+                nodes.iter().any(|node| node.asks_for(flag, is_negated))
+            }
+            Node::Not(node) => node.asks_for(flag, !is_negated),
+            node => !is_negated && *node == Node::Flag(flag),
+        }
+    }
+
     fn any(&self, wanted: &dyn Fn(&Node) -> bool) -> bool {
         wanted(self)
             || match self {

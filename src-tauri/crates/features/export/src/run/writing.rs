@@ -39,28 +39,23 @@ impl Export<'_> {
                 .filter(|_| embeds && destination.existing != Existing::Same)
             {
                 Some(mut details) => {
-                    let corrects =
-                        self.request.update_exif || destination.existing == Existing::Corrected;
-                    details.now.copy_kind = embedded_kind(self.request.purpose, corrects);
-                    self.unless_stopped(copy.with_embedded_details(
-                        self.exporter,
-                        details,
-                        corrects,
-                    ))
-                    .await?
+                    details.now.copy_kind = embedded_kind(self.request.purpose);
+                    self.unless_stopped(copy.with_embedded_details(self.exporter, details))
+                        .await?
                 }
                 None => None,
             };
             let needs_sidecar = match &copy.content {
                 Content::Drawn(drawn) => !drawn.has_details,
-                Content::Original | Content::Video(_) => embeds && embedded.is_none(),
+                Content::Original | Content::Video(_) => self.request.embed && embedded.is_none(),
             };
             let is_written = embedded.is_some()
                 || matches!(destination.existing, Existing::Nothing | Existing::Outdated);
             if is_written {
                 self.write_file(copy, embedded, destination).await?;
             }
-            if self.request.file_times || is_written && copy.is_dated_by_file() {
+            // A file that was there already keeps its time, because it may be somebody's own copy of the original.
+            if is_written && (self.request.file_times || copy.is_dated_by_file()) {
                 let path = destination.path.clone();
                 let time = copy.file_time(self.exporter);
                 if !self
@@ -83,7 +78,7 @@ impl Export<'_> {
                 self.write_sidecar(copy, details.clone(), &destination.sidecar)
                     .await?;
             }
-            if embeds && needs_sidecar && self.request.update_exif && details.are_corrected() {
+            if embeds && needs_sidecar && details.are_corrected() {
                 self.progress
                     .warn(photo.id, &photo.name, ExportError::ExifNotUpdated);
             }

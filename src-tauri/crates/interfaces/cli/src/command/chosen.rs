@@ -44,6 +44,8 @@ struct Unnamed {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum NameMatch {
     Kept,
+    /// As `Kept`, and not the hidden ones either. Cameras repeat names, so `IMG_1.JPG` does not ask for a hidden photo.
+    Shown,
     Trashed,
 }
 
@@ -231,8 +233,11 @@ impl Found {
                 .await
                 && !photo.purged
             {
-                let trashed = photo.trashed;
-                known.photos.push(NamedPhoto { id, trashed });
+                known.photos.push(NamedPhoto {
+                    id,
+                    trashed: photo.trashed,
+                    hidden: photo.hidden,
+                });
             }
         }
         Ok(found)
@@ -267,6 +272,9 @@ impl Found {
             let is_meant = |photo: &NamedPhoto| photo.trashed == (meant == NameMatch::Trashed);
             if one.photos.iter().any(is_meant) {
                 one.photos.retain(is_meant);
+            }
+            if meant == NameMatch::Shown && one.photos.iter().any(|photo| !photo.hidden) {
+                one.photos.retain(|photo| !photo.hidden);
             }
         }
         Ok(Self(found))

@@ -48,19 +48,25 @@ pub(crate) struct ExportArgs {
     /// Write these details into the copies of JPEG, PNG and WebP files; others get an XMP file
     #[arg(long)]
     pub(crate) embed: bool,
-    /// Also correct or remove date, place and caption in the EXIF and IPTC of these copies
-    #[arg(long, requires = "embed")]
+    /// Has no effect: --embed always corrects EXIF and IPTC
+    #[arg(long, requires = "embed", hide = true)]
     pub(crate) update_exif: bool,
-    /// Give each file the time of its photo, by which TVs and file managers sort
-    #[arg(long)]
+    /// Give each file the time of its photo, by which TVs and file managers sort. This is the default
+    #[arg(long, hide = true, overrides_with = "no_file_times")]
     pub(crate) file_times: bool,
-    /// Write a photo into the folder of each of its albums; a template without {album} goes below these folders
+    /// Give each file the time of the export instead of the time of its photo
+    #[arg(long)]
+    pub(crate) no_file_times: bool,
+    /// Write a photo into the folder of each of its albums, also if the query names one; a template without {album} goes below these folders
     #[arg(long)]
     pub(crate) every_album: bool,
+    /// Also export the hidden photos that the query finds
+    #[arg(long)]
+    pub(crate) with_hidden: bool,
     /// Export the originals of edited photos too; otherwise these are written as JPEG
     #[arg(long, conflicts_with = "jpeg")]
     pub(crate) originals: bool,
-    /// Write all pictures as JPEG, without place and people
+    /// Write copies for other people: each photo as it is shown, as one JPEG or video without place and people
     #[arg(long, conflicts_with_all = ["sidecars", "embed"])]
     pub(crate) jpeg: bool,
     /// Longest edge of these, in pixels [default: the full size]
@@ -72,22 +78,29 @@ pub(crate) struct ExportArgs {
     /// Keep the names of people in these
     #[arg(long, requires = "jpeg")]
     pub(crate) with_people: bool,
-    /// Remove the place from videos that have one, instead of leaving them out
-    #[arg(long, requires = "jpeg")]
+    /// Has no effect: --jpeg always rewrites videos without their metadata
+    #[arg(long, requires = "jpeg", hide = true)]
     pub(crate) clean_videos: bool,
     /// Keep all originals and their XMP files up to date in that folder from now on, by default by year and month
-    #[arg(long, conflicts_with_all = ["photos", "jpeg", "embed", "adobe_names"])]
+    #[arg(long, conflicts_with_all = ["photos", "jpeg", "embed", "adobe_names", "with_hidden"])]
     pub(crate) keep_updated: bool,
     /// Stop keeping that folder up to date; its files stay
     #[arg(long, conflicts_with_all = ["photos", "keep_updated"])]
     pub(crate) stop_updating: bool,
 }
 
+/// Words that every photo matches, and that make a query ask for hidden photos.
+const HIDDEN_OR_NOT: &str = "(is:hidden OR -is:hidden)";
+
 /// Result of an export.
 #[derive(Serialize)]
 struct Exported {
     /// Photos that the query found.
     found: u64,
+    /// Of those, hidden ones.
+    hidden: u64,
+    /// Files that were left out, because they are hidden or may contain a hidden photo.
+    hidden_left_out: u64,
     /// Originals written.
     exported: u64,
     /// Of those, edited photos that were written as JPEG instead.
@@ -162,7 +175,12 @@ async fn asked(api: &Api, args: &ExportArgs) -> Result<ExportBody> {
     let (ids, query) = if named.iter().all(|text| text.trim().is_empty()) {
         (None, Some(String::new()))
     } else {
-        match chosen(api, named, NameMatch::Kept).await? {
+        let meant = if args.with_hidden {
+            NameMatch::Kept
+        } else {
+            NameMatch::Shown
+        };
+        match chosen(api, named, meant).await? {
             PhotoSelection::Photos(ids) => (Some(ids), None),
             PhotoSelection::QueryWords(words) => {
                 words.tell();
@@ -170,6 +188,13 @@ async fn asked(api: &Api, args: &ExportArgs) -> Result<ExportBody> {
             }
         }
     };
+    let query = query.map(|query| {
+        if args.with_hidden {
+            format!("{query} {HIDDEN_OR_NOT}")
+        } else {
+            query
+        }
+    });
     let to = std::path::absolute(&args.to).map_err(|source| Failure::Io {
         doing: "create",
         path: args.to.clone(),
@@ -190,9 +215,9 @@ async fn asked(api: &Api, args: &ExportArgs) -> Result<ExportBody> {
         adobe_names: args.adobe_names,
         embed: args.embed,
         update_exif: args.update_exif,
-        file_times: args.file_times,
+        file_times: Some(args.file_times || !args.no_file_times),
         album: None,
-        every_album: args.every_album,
+        every_album: args.every_album.then_some(true),
         files: FormatBody {
             format: match (args.jpeg, args.originals) {
                 (true, _) => FormatName::Jpeg,
@@ -210,6 +235,8 @@ async fn asked(api: &Api, args: &ExportArgs) -> Result<ExportBody> {
 fn exported(job: ExportJob) -> Exported {
     Exported {
         found: job.found,
+        hidden: job.hidden,
+        hidden_left_out: job.hidden_left_out,
         exported: job.exported,
         there: job.present,
         edited: job.edited,
@@ -232,6 +259,20 @@ fn describe(done: &Exported) -> String {
         text.push_str(&format!(", {} failed", done.failed_count));
     }
     push_line!(text, ", of {} found.", done.found);
+    if done.hidden > 0 {
+        let hidden = counted(done.hidden, "hidden photo", "hidden photos");
+        push_line!(
+            text,
+            "The export includes {hidden}. Everybody who opens the folder can see them."
+        );
+    }
+    if done.hidden_left_out > 0 {
+        let left_out = counted(done.hidden_left_out, "file was", "files were");
+        push_line!(
+            text,
+            "{left_out} left out to keep hidden photos hidden. To export them, add --with-hidden."
+        );
+    }
     if done.edited > 0 {
         let edited = counted(done.edited, "edited photo was", "edited photos were");
         push_line!(

@@ -104,9 +104,11 @@ async fn warn_if_behind(api: &Api) {
 
 /// Prints the results as CSV.
 async fn list(api: &Api, query: &str, args: &SearchArgs) -> Result<()> {
+    let is_everything = query.trim().is_empty() && args.limit.is_none();
+    // A list is an export, which would match exactly.
+    let matching = if is_everything { "" } else { AS_SHOWN };
     let body = ListBody {
-        // A list is an export, which would match exactly.
-        query: Some(format!("{AS_SHOWN}{query}")),
+        query: Some(format!("{matching}{query}")),
         limit: args.limit.map(u64::from),
         decimal_comma: args.decimal_comma,
         ..ListBody::default()
@@ -117,7 +119,12 @@ async fn list(api: &Api, query: &str, args: &SearchArgs) -> Result<()> {
         Box::new(stdout())
     };
     let listed = api.copy("/api/v1/photo-list", &body, &mut out).await;
-    listed.map_err(|failure| with_query(failure, query))
+    listed.map_err(|failure| with_query(failure, query))?;
+    if is_everything && let hidden @ 1.. = find(api, "is:hidden", 1, false).await?.total {
+        let hidden = counted(hidden, "hidden photo", "hidden photos");
+        print_error(&format!("kinfolio: the list includes {hidden}"));
+    }
+    Ok(())
 }
 
 /// Fetches the first results. An error in the query is shown with its position.

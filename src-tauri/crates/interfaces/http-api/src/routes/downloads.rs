@@ -90,6 +90,7 @@ pub(crate) async fn prepare_download(
     let purpose = body.files.try_into()?;
     let photos = selected(body.ids, body.query, body.except, body.group)?;
     export::check(library.exporter(), &photos).await?;
+    let hidden = export::count_hidden(library.exporter(), photos.clone(), purpose).await?;
     let name = body
         .name
         .as_deref()
@@ -107,7 +108,13 @@ pub(crate) async fn prepare_download(
         name,
     });
     let url = format!("/api/v1/downloads/{id}");
-    Ok((StatusCode::CREATED, Json(DownloadBody { url })))
+    Ok((
+        StatusCode::CREATED,
+        Json(DownloadBody {
+            url,
+            hidden: hidden.included,
+        }),
+    ))
 }
 
 /// Returns a prepared ZIP
@@ -171,7 +178,8 @@ pub(super) async fn copy_response(
     purpose: Purpose,
     headers: &HeaderMap,
 ) -> Result<Response, Problem> {
-    let PhotoCopy { photo, content, .. } = copy::make(library.exporter(), photo, purpose).await?;
+    let PhotoCopy { photo, content, .. } =
+        copy::make_named(library.exporter(), photo, purpose).await?;
     let response = match content {
         Content::Original => return whole_file(library, &photo, headers).await,
         Content::Drawn(drawn) => drawn.bytes.into_response(),

@@ -65,8 +65,7 @@ pub(crate) async fn start_export(
         sidecars: body.sidecars,
         adobe_names: body.adobe_names,
         embed: body.embed,
-        update_exif: body.update_exif,
-        file_times: body.file_times,
+        file_times: body.file_times.unwrap_or(true),
         album: body.album,
         every_album: body.every_album,
     };

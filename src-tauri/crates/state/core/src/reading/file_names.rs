@@ -34,6 +34,8 @@ pub struct Named {
     pub id: FileHash,
     /// Whether it is in the trash.
     pub trashed: bool,
+    /// Whether it is hidden.
+    pub hidden: bool,
 }
 
 /// Finds photos by their file names, one name after the other. If a name is a path, the photos'
@@ -159,6 +161,7 @@ impl WantedPath {
                     matches.photos.push(Named {
                         id: photo.id,
                         trashed: photo.trashed,
+                        hidden: photo.hidden,
                     });
                 } else if folded(&photo.name) == folded(&self.name) {
                     matches.similar = Some(photo.name);

@@ -16,6 +16,8 @@ const PHOTOSHOP_PREFIX: &[u8] = b"Photoshop 3.0\0";
 const DIGEST_RESOURCE: u16 = 0x0425;
 const COMMENT: u8 = 0xFE;
 const PICTURES_MAX: usize = 16;
+/// The names under which a video has its position.
+const VIDEO_POSITIONS: [&[u8]; 3] = [b"\xa9xyz", b"loci", b"location.ISO6709"];
 
 /// The corrected file, and whether the names of places in it are outdated. `None` if an old value could stay.
 pub(super) fn updated(file: &[u8], now: &CurrentDetails) -> Option<(Vec<u8>, bool)> {
@@ -34,16 +36,28 @@ pub(super) fn updated(file: &[u8], now: &CurrentDetails) -> Option<(Vec<u8>, boo
     let before = exif.metadata.position.or(said.position);
     let has_moved =
         now.removed.position || before.is_some() && !is_same_place(before, facts.position);
+    // Some programs also write the caption into a comment of the file.
+    let old_caption = said
+        .caption_or_title()
+        .filter(|_| corrections.caption.is_some());
+    let is_outdated = |comment: &[u8]| {
+        old_caption.is_some_and(|old| memchr::memmem::find(comment, old.as_bytes()).is_some())
+    };
     let file = match format {
-        Format::Jpeg => of_jpeg(file, corrections, has_moved),
-        Format::Png => of_png(file, corrections),
+        Format::Jpeg => of_jpeg(file, corrections, has_moved, is_outdated),
+        Format::Png => of_png(file, corrections, is_outdated),
         Format::Webp => of_webp(file, corrections),
         _ => None,
     };
     Some((file?, has_moved))
 }
 
-fn of_jpeg(file: &[u8], corrections: Corrections<'_>, has_moved: bool) -> Option<Vec<u8>> {
+fn of_jpeg(
+    file: &[u8],
+    corrections: Corrections<'_>,
+    has_moved: bool,
+    is_outdated: impl Fn(&[u8]) -> bool,
+) -> Option<Vec<u8>> {
     let file = jpeg::without_stray_bytes(file);
     let mut head = vec![0xFF, 0xD8];
     let mut others = Vec::new();
@@ -63,6 +77,7 @@ fn of_jpeg(file: &[u8], corrections: Corrections<'_>, has_moved: bool) -> Option
             (0xE1, Some(_), _) if exif.is_some() => return None,
             (0xE1, Some(block), _) => exif = Some(block),
             (0xED, _, Some(part)) => photoshop.extend(part),
+            (COMMENT, ..) if is_outdated(body) => {}
             _ => {
                 let into = if marker == 0xE0 && !is_fixed {
                     &mut head
@@ -93,6 +108,9 @@ fn of_jpeg(file: &[u8], corrections: Corrections<'_>, has_moved: bool) -> Option
     {
         return None;
     }
+    if has_moved && has_video_with_position(rest) {
+        return None;
+    }
     let exif = corrected(exif.unwrap_or(EMPTY), corrections)?;
     if exif != EMPTY {
         head.extend(jpeg_segment(0xE1, &[EXIF_PREFIX, &exif].concat())?);
@@ -105,6 +123,15 @@ fn of_jpeg(file: &[u8], corrections: Corrections<'_>, has_moved: bool) -> Option
         head.extend(jpeg_segment(0xED, &[PHOTOSHOP_PREFIX, part].concat())?);
     }
     Some([&head, &others, rest].concat())
+}
+
+/// Whether the video that a motion photo has behind its picture names a position.
+fn has_video_with_position(picture_and_rest: &[u8]) -> bool {
+    let find = memchr::memmem::find;
+    find(picture_and_rest, b"ftyp").is_some_and(|start| {
+        let has = |name: &&[u8]| find(&picture_and_rest[start..], name).is_some();
+        VIDEO_POSITIONS.iter().any(has)
+    })
 }
 
 fn of_photoshop(bytes: &[u8], corrections: Corrections<'_>) -> Vec<u8> {
@@ -131,7 +158,11 @@ fn of_photoshop(bytes: &[u8], corrections: Corrections<'_>) -> Vec<u8> {
     new
 }
 
-fn of_png(file: &[u8], corrections: Corrections<'_>) -> Option<Vec<u8>> {
+fn of_png(
+    file: &[u8],
+    corrections: Corrections<'_>,
+    is_outdated: impl Fn(&[u8]) -> bool,
+) -> Option<Vec<u8>> {
     let old = chunks::png(file).find(|(name, _)| name == b"eXIf");
     let exif = of_chunk(old.map_or(EMPTY, |(_, body)| body), corrections)?;
     let mut new = PNG_HEAD.to_vec();
@@ -142,7 +173,9 @@ fn of_png(file: &[u8], corrections: Corrections<'_>) -> Option<Vec<u8>> {
         if body.starts_with(b"Raw profile type ") {
             return None;
         }
-        if &name != b"eXIf" && !(name.ends_with(b"Xt") && body.starts_with(b"exif:")) {
+        let is_text = name.ends_with(b"Xt") && !body.starts_with(b"XML:com.adobe.xmp");
+        let is_old_text = is_text && (body.starts_with(b"exif:") || is_outdated(body));
+        if &name != b"eXIf" && !is_old_text {
             new.extend(png_chunk(&name, body)?);
         }
         if &name == b"IHDR" && exif != EMPTY {
