@@ -82,11 +82,8 @@ export interface ExportDetails {
   adobe_names: boolean;
   /** Into the copies themselves, where possible. */
   embed: boolean;
-  update_exif: boolean;
-  file_times: boolean;
   /** The album that is exported. */
   album?: string;
-  every_album: boolean;
   files?: FormatBody;
 }
 

@@ -38,6 +38,7 @@
         count: job.exported,
       })}
     </p>
+    {#if job.hidden}<p>{t('export.hidden', { count: job.hidden })}</p>{/if}
     {#if job.edited}<p>{t('export.edited', { count: job.edited })}</p>{/if}
     {#if job.present > 0}<p>{t('export.present', { count: job.present })}</p>{/if}
     {#if job.sidecars_left > 0}<p>{t('export.sidecars.left', { count: job.sidecars_left })}</p>{/if}

@@ -51,10 +51,7 @@
       sidecars,
       adobe_names: sidecars && adobeNames,
       embed,
-      update_exif: embed,
-      file_times: true,
       album,
-      every_album: album === undefined,
       files,
     };
     if (to !== null) await exports.start(subject.which, to, filing, details);

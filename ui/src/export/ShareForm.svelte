@@ -48,7 +48,6 @@
     size: SIZES[size],
     place,
     people,
-    clean_videos: true,
   });
   const pictured = $derived('ids' in subject.which ? subject.which.ids.slice(0, PICTURED_MAX) : []);
   const isFew = $derived(subject.count <= HELD_MAX);

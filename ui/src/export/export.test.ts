@@ -83,9 +83,6 @@ describe('exporting on the desktop', () => {
       sidecars: true,
       adobe_names: true,
       embed: true,
-      update_exif: true,
-      file_times: true,
-      every_album: true,
       files: { format: 'shown' },
     });
   });
