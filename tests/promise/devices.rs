@@ -46,6 +46,8 @@ impl World {
             Kind::Image => self.set_back(step, true),
             Kind::SystemBackup => self.set_back(step, false),
             Kind::BadFile => self.spoil_file(step),
+            Kind::Mishap(mishap) => self.mishap(step, mishap, false),
+            Kind::AfterRestore(mishap) => self.mishap(step, mishap, true),
             Kind::Released(commit) => self.with_released(step, commit),
             Kind::Join | Kind::Observe => {
                 let joined = self.devices.len() < DEVICES_MAX

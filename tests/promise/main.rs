@@ -7,6 +7,9 @@
 //! in a real restore. Each import must also account for all its files (`ways`), only people remove photos (`removals`), and searches agree with
 //! the catalogue (`searches`). A seed that fails is told with its steps, and so is the shortest history found that still fails.
 //!
+//! A green status and a passed test of the backup are checked with a real restore, whatever has happened to the
+//! backup's disk (`backups`).
+//!
 //! Histories of a second sort are about a family's folders and disks, and have promises of their own (`folders`).
 //! Those of a third sort are about who gets to see what, and about a theft (`sharing`).
 
@@ -16,6 +19,7 @@
     reason = "what a test expects and does not get ends it, in its parts too"
 )]
 
+mod backups;
 mod bad_input;
 mod branches;
 mod coverage;
@@ -48,7 +52,7 @@ use harness::house;
 use harness::prng::Prng;
 
 use crate::history::{Failed, History, number_from};
-use crate::step::{Deed, Event, FIRST_FOLDER_SEED, FIRST_SHARING_SEED, Fate, Kind, Way, Work};
+use crate::step::{Deed, Event, FIRST_FOLDER_SEED, FIRST_SHARING_SEED, Fate, Kind, Mishap, Way, Work};
 
 harness::link_kinfolio!();
 
@@ -267,6 +271,28 @@ fn two_devices_and_a_spare_pc_lose_nothing() {
 #[test]
 fn one_bad_file_of_the_backup_loses_nothing() {
     plays(0, [Kind::BadFile; 5]);
+}
+
+#[test]
+fn an_erased_backup_is_never_green() {
+    let erased = Mishap::Erased;
+    plays(0, [Kind::Mishap(erased), Kind::AfterRestore(erased)]);
+    plays(1, [Kind::Mishap(erased)]);
+}
+
+/// The loss is noticed by the backup's test, by a running device, and at a start.
+#[test]
+fn a_new_disk_after_a_restore_gets_and_keeps_the_earlier_history() {
+    let losses = [Kind::Mishap(Mishap::FirstBranchLost); 3];
+    let new_disk = Kind::AfterRestore(Mishap::NewDisk);
+    plays(0, [new_disk].into_iter().chain(losses));
+}
+
+#[test]
+fn lost_files_of_the_ledger_are_written_again() {
+    let lost = Mishap::LedgerFilesLost;
+    let (before, after) = (Kind::Mishap(lost), Kind::AfterRestore(lost));
+    plays(1, [before, after, after, before]);
 }
 
 #[test]

@@ -129,6 +129,13 @@ impl World {
         let promised = self.backup.promised.clone().unwrap_or_default();
         let who = "a device that is made from the backup";
         expect_edits(who, &node.client().with_hidden(), &promised);
+        if let Some((id, label)) = &self.backup.named {
+            let record = node.client().get(&format!("/api/v1/photos/{id}")).json();
+            for field in ["albums", "people"] {
+                let has = record[field].to_string().contains(label);
+                assert!(has, "{who} lacks {label} among the {field} of {record}");
+            }
+        }
         for photo in &self.photos {
             let is_due = !photo.was_purged
                 && !photo.spoiled_in_backup

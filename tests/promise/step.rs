@@ -112,6 +112,10 @@ pub enum Kind {
     SystemBackup,
     /// One file of the backup is lost or damaged.
     BadFile,
+    /// This happens to the backup.
+    Mishap(Mishap),
+    /// All devices are lost, and this happens to the backup right after the restore.
+    AfterRestore(Mishap),
     /// A device with the program of this commit joins, sees a purge fail, and is updated.
     Released(&'static str),
     /// This happens to a family with folders in place. Such steps make histories of their own.
@@ -162,6 +166,11 @@ listed! {
 listed! {
     /// What happens to a file in place.
     Fate: Moved, Changed, Deleted, Unplugged
+}
+
+listed! {
+    /// What happens to a backup.
+    Mishap: Erased, FirstBranchLost, LedgerFilesLost, NewDisk
 }
 
 listed! {
@@ -219,6 +228,9 @@ pub fn all_kinds() -> Vec<(Kind, u64)> {
     let work = Work::ALL
         .iter()
         .flat_map(|&work| [(Kind::Work(work), 2), (Kind::Race(work), 1)]);
+    let mishaps = Mishap::ALL
+        .iter()
+        .flat_map(|&mishap| [(Kind::Mishap(mishap), 2), (Kind::AfterRestore(mishap), 2)]);
     let others = [
         Kind::KeepBest,
         Kind::TidyUp,
@@ -242,6 +254,7 @@ pub fn all_kinds() -> Vec<(Kind, u64)> {
         .into_iter()
         .chain(ways)
         .chain(work)
+        .chain(mishaps)
         .chain(Fate::ALL.iter().map(|&fate| (Kind::InPlace(fate), 1)))
         .chain(Saver::ALL.iter().map(|&saver| (Kind::SavedOver(saver), 1)))
         .chain(others.map(|kind| (kind, 2)))

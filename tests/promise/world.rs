@@ -75,6 +75,8 @@ pub struct Backup {
     pub plugged: bool,
     /// The edits that it was said to have, once a device has called it up to date.
     pub promised: Option<Edits>,
+    /// During a mishap: the id of a photo, and the album and name that the backup was said to have for it.
+    pub named: Option<(String, String)>,
     pub dir: TempDir,
 }
 
@@ -118,6 +120,7 @@ impl World {
             used: false,
             plugged: true,
             promised: None,
+            named: None,
             dir: disk,
         };
         fs::create_dir(&backup.mounted).expect("a folder");
