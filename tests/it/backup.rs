@@ -13,7 +13,13 @@ const CLOUDS: [Cloud; 2] = [Cloud::Azure, Cloud::S3];
 
 fn set(url: &str, variables: Vec<(String, String)>) -> Vec<(String, String)> {
     let url = ("KINFOLIO_BUCKET_URL".to_owned(), url.to_owned());
-    variables.into_iter().chain([url, ("KINFOLIO_BUCKET_ENCRYPTED".to_owned(), "0".to_owned())]).collect()
+    variables
+        .into_iter()
+        .chain([
+            url,
+            ("KINFOLIO_BUCKET_ENCRYPTED".to_owned(), "0".to_owned()),
+        ])
+        .collect()
 }
 
 fn with_bucket(emulator: &Emulator) -> Vec<(String, String)> {

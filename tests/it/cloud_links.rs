@@ -110,7 +110,13 @@ fn another_pc_revokes_a_link_and_says_so_only_when_its_files_are_gone() {
     let [(pc, at_pc), (laptop, at_laptop)] = Household::two();
     sign_in(&at_pc, &store);
     sign_in(&at_laptop, &store);
-    pc.json(["household", "--encrypt-bucket", "no", "--bucket", store.url()]);
+    pc.json([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        store.url(),
+    ]);
     fill_album(&pc, 2);
     let (id, url, visitor) = link_to(&at_pc, &lake());
     house::switch_off(at_pc);

@@ -152,7 +152,8 @@ fn originals_lost_with_their_only_holder_are_reported_and_restored_by_reimport()
     let lost = || client.get("/api/v1/ledger").is(200).json()["lost"].as_u64();
     all_have(&[&node], &originals, 1);
     assert_eq!(lost(), Some(0));
-    home.run(["devices", "remove", "Laptop", "--yes"]).succeeded();
+    home.run(["devices", "remove", "Laptop", "--yes"])
+        .succeeded();
     other.kill();
     house::settle();
     assert_eq!(lost(), Some(3));

@@ -120,7 +120,13 @@ fn the_bucket_gets_a_good_copy_though_this_device_has_a_damaged_one() {
     let [(first, one), (second, other)] = Household::two();
     other.hold("Storing");
     let (id, bytes) = damaged_on_first(&first, &one, &second);
-    first.json(["household", "--encrypt-bucket", "no", "--bucket", &new_bucket(&first)]);
+    first.json([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        &new_bucket(&first),
+    ]);
     house::settle();
     let state = one.client().get("/api/v1/tasks").json()["bucket"].take();
     assert_eq!([&state["stored"], &state["failed"]], [1, 0], "{state}");

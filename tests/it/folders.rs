@@ -96,7 +96,10 @@ impl Family {
         let backup_folder = backup.plug(&pc, 'E').join("Kinfolio Backup");
         fs::create_dir(&backup_folder).unwrap();
         let node = Some(pc.serve());
-        ran(pc.command(["household", "--encrypt-bucket", "no", "--bucket"]).arg(backup_folder)).succeeded();
+        ran(pc
+            .command(["household", "--encrypt-bucket", "no", "--bucket"])
+            .arg(backup_folder))
+        .succeeded();
         ran(pc
             .command(["import", "--in-place", "--follow"])
             .arg(&folder))

@@ -189,7 +189,13 @@ fn a_backup_disk_and_the_other_pc_get_photos_on_the_battery_and_on_a_hotspot() {
         metered: true,
     });
     let disk = other_disk();
-    home.json(["household", "--encrypt-bucket", "no", "--bucket", &disk.path().to_string_lossy()]);
+    home.json([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        &disk.path().to_string_lossy(),
+    ]);
     let photos = import(&home, "photos", 2);
     house::advance(seconds(20));
     assert_eq!(ledger(&node)["bucket"]["originals"], 2);
@@ -259,7 +265,13 @@ fn after_waking_a_backup_disk_that_was_plugged_in_is_used_at_once() {
     let disk = other_disk();
     let [backup, drawer] = ["backup", "drawer"].map(|name| disk.path().join(name));
     fs::create_dir(&backup).unwrap();
-    home.json(["household", "--encrypt-bucket", "no", "--bucket", &backup.to_string_lossy()]);
+    home.json([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        &backup.to_string_lossy(),
+    ]);
     house::advance(seconds(20));
     fs::rename(&backup, &drawer).unwrap();
     import(&home, "photos", 2);

@@ -229,11 +229,13 @@ fn a_device_is_removed_by_name_or_id_prefix_and_leaves_no_check_words() {
     }
     let words = home.run(["devices"]).succeeded().stdout;
     assert!(words.contains("Second joined by invitation"), "{words}");
-    home.run(["devices", "remove", "Second", "--yes"]).succeeded();
+    home.run(["devices", "remove", "Second", "--yes"])
+        .succeeded();
     let words = home.run(["devices"]).succeeded().stdout;
     assert!(!words.contains("Second"), "{words}");
     assert!(words.contains("Third joined by invitation"), "{words}");
-    home.run(["devices", "remove", &third[..8], "--yes"]).succeeded();
+    home.run(["devices", "remove", &third[..8], "--yes"])
+        .succeeded();
     assert_eq!(
         home.json(["devices"])["devices"].as_array().unwrap().len(),
         1
@@ -268,7 +270,9 @@ fn a_device_that_was_removed_while_it_was_off_says_so_and_changes_nothing() {
     let photo = receipt["ids"][0].as_str().unwrap().to_owned();
     three.agree();
     three.kill(2);
-    three.homes[0].run(["devices", "remove", "NAS", "--yes"]).succeeded();
+    three.homes[0]
+        .run(["devices", "remove", "NAS", "--yes"])
+        .succeeded();
     three.start(2);
     house::settle();
     assert_eq!(

@@ -25,7 +25,13 @@ fn the_status_warns_only_after_new_photos_have_waited_for_days() {
     let disk = other_disk();
     let [backup, drawer] = ["backup", "drawer"].map(|name| disk.path().join(name));
     fs::create_dir(&backup).unwrap();
-    home.json(["household", "--encrypt-bucket", "no", "--bucket", &backup.to_string_lossy()]);
+    home.json([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        &backup.to_string_lossy(),
+    ]);
     upload(&node.client(), "1.jpg", &photo(1));
     house::advance(Duration::from_secs(600));
     let assert_status = |tone: &str, line: &str| {

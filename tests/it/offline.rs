@@ -398,7 +398,9 @@ fn a_user_chooses_which_of_two_diverged_devices_follows_the_other() {
     shows(&there, &old, "state", &json!("committed"));
     first.kill();
     house::advance(seconds(5));
-    couple.homes[1].run(["devices", "recover", "--yes"]).succeeded();
+    couple.homes[1]
+        .run(["devices", "recover", "--yes"])
+        .succeeded();
     let theirs = upload(&there, "theirs");
     assert_eq!(theirs["state"], "committed");
     let theirs = theirs["id"].as_str().unwrap().to_owned();

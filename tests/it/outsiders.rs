@@ -80,7 +80,8 @@ fn system_a_replayed_join_is_rejected() {
     drop(runtime);
     let recording = recorded.recv_timeout(Duration::from_secs(60)).unwrap();
     assert!(recording.len() > 500, "a whole handshake and a call");
-    home.run(["devices", "remove", "Laptop", "--yes"]).succeeded();
+    home.run(["devices", "remove", "Laptop", "--yes"])
+        .succeeded();
     assert_eq!(members(&home).len(), 1);
     let tip = home.json(["status"])["tip"].clone();
 
@@ -139,7 +140,8 @@ fn system_unknown_and_removed_devices_get_no_files_and_are_logged() {
         "a member gets it"
     );
 
-    home.run(["devices", "remove", "Laptop", "--yes"]).succeeded();
+    home.run(["devices", "remove", "Laptop", "--yes"])
+        .succeeded();
     let removed = fetched(&member, &home, &node, &id).unwrap_err().to_string();
     assert!(removed.contains("removed"), "{removed}");
     let stranger = SigningKey::from_bytes(&[9; 32]);

@@ -243,7 +243,13 @@ fn system_a_photo_disk_and_a_backup_disk_change_their_letters() {
     connect(&photos, "s");
     connect(&backup, "t");
     let node = pc.serve();
-    pc.json(["household", "--encrypt-bucket", "no", "--bucket", r"T:\Kinfolio Backup"]);
+    pc.json([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        r"T:\Kinfolio Backup",
+    ]);
     pc.json(["import", "--in-place", "--follow", r"S:\Photos"]);
     backed_up(&node, 4);
     let folder = || node.client().get("/api/v1/in-place").json()["folders"][0].clone();
@@ -306,11 +312,23 @@ fn system_linux_and_windows_share_a_backup_whose_drive_letter_changes() {
         backed_up(&first, number);
         backed_up(&second, number);
     };
-    windows.json(["household", "--encrypt-bucket", "no", "--bucket", r"P:\Backup"]);
+    windows.json([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        r"P:\Backup",
+    ]);
     add(&windows, 1);
     fs::rename(drives.join("p:"), drives.join("q:")).unwrap();
     add(&linux, 2);
-    linux.json(["household", "--encrypt-bucket", "no", "--bucket", backup.to_str().unwrap()]);
+    linux.json([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        backup.to_str().unwrap(),
+    ]);
     add(&windows, 3);
     assert!(first.terminate().success() && second.terminate().success());
 

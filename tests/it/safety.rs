@@ -30,7 +30,9 @@ fn back_up_to(home: &Household, folder: &Path) {
     fs::create_dir(folder).unwrap();
     home.run([
         "household",
-        "--encrypt-bucket", "no", "--bucket",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
         &format!("file://{}", folder.display()),
     ])
     .succeeded();
@@ -75,8 +77,14 @@ fn system_only_a_backup_on_another_file_system_makes_a_photo_safe() {
             .stdout
             .contains("the library's own disk")
     );
-    home.run(["household", "--encrypt-bucket", "no", "--bucket", &cloud.url("home")])
-        .succeeded();
+    home.run([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        &cloud.url("home"),
+    ])
+    .succeeded();
     expect_safety(&home, &node, [1, 0, 1]);
     import(&node, 2);
     expect_safety(&home, &node, [2, 0, 0]);

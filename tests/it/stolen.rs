@@ -162,7 +162,10 @@ fn a_plain_removal_revokes_and_lists_only_the_tokens_of_that_device() {
     node.client()
         .ask("DELETE", &format!("{here}?stolen=true"), &[], b"")
         .is_problem(409, "not_another_device");
-    let said = home.run(["devices", "remove", "Laptop", "--yes"]).succeeded().stdout;
+    let said = home
+        .run(["devices", "remove", "Laptop", "--yes"])
+        .succeeded()
+        .stdout;
     assert!(said.ends_with("tokens and phones: Frame\n"), "{said}");
     assert_eq!(
         [accepts(&node, &theirs), accepts(&node, &ours)],

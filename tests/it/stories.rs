@@ -27,7 +27,13 @@ fn import(home: &Household) -> String {
 fn set_backup(home: &Household) -> PathBuf {
     let folder = home.folder("backup");
     fs::create_dir(&folder).unwrap();
-    home.json(["household", "--encrypt-bucket", "no", "--bucket", &url(&folder)]);
+    home.json([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        &url(&folder),
+    ]);
     folder
 }
 

@@ -103,7 +103,9 @@ fn a_pc_that_was_given_up_and_returns_applies_nothing_twice_and_gets_its_token()
     family.expect_all(0, &node);
     assert_eq!(status(&node), 401);
     family.work(&node);
-    family.pcs[0].run(["devices", "recover", "--yes"]).succeeded();
+    family.pcs[0]
+        .run(["devices", "recover", "--yes"])
+        .succeeded();
     family.expect_decided(0, &node);
     assert_eq!(status(&node), 401);
     node.terminate();
@@ -125,7 +127,9 @@ fn a_disk_is_set_up_without_the_other_pc_and_has_another_path_there() {
             family.pcs[pc]
                 .run([
                     "household",
-                    "--encrypt-bucket", "no", "--bucket",
+                    "--encrypt-bucket",
+                    "no",
+                    "--bucket",
                     &format!("file://{}", path.display()),
                 ])
                 .succeeded();
@@ -150,10 +154,13 @@ fn a_disk_is_set_up_without_the_other_pc_and_has_another_path_there() {
 fn a_pc_without_originals_notices_those_that_arrive_later_under_another_path() {
     let mut family = Family::with_folder();
     let other_path = family.folder.with_file_name("drive-e");
-    let variables = [(
-        "KINFOLIO_BUCKET_URL".to_owned(),
-        other_path.display().to_string(),
-    ), ("KINFOLIO_BUCKET_ENCRYPTED".to_owned(), "0".to_owned())];
+    let variables = [
+        (
+            "KINFOLIO_BUCKET_URL".to_owned(),
+            other_path.display().to_string(),
+        ),
+        ("KINFOLIO_BUCKET_ENCRYPTED".to_owned(), "0".to_owned()),
+    ];
     let nodes = [family.pcs[0].serve_with(variables.clone()), family.start(1)];
     family.pcs[0]
         .run(["household", "--placement", "Laptop=on-demand", "--yes"])
@@ -267,7 +274,9 @@ fn pending_edits_beyond_the_memory_limit_block_nothing() {
     }
     assert!(node.terminate().success());
     assert_eq!(family.pcs[0].json(["status"])["pending"], 400);
-    family.pcs[0].run(["devices", "recover", "--yes"]).succeeded();
+    family.pcs[0]
+        .run(["devices", "recover", "--yes"])
+        .succeeded();
     family.meet();
 }
 

@@ -16,7 +16,14 @@ use crate::turns::family::agree;
 
 fn with_bucket(emulator: &Emulator) -> Vec<(String, String)> {
     let url = ("KINFOLIO_BUCKET_URL".to_owned(), emulator.url("home"));
-    emulator.variables().into_iter().chain([url, ("KINFOLIO_BUCKET_ENCRYPTED".to_owned(), "0".to_owned())]).collect()
+    emulator
+        .variables()
+        .into_iter()
+        .chain([
+            url,
+            ("KINFOLIO_BUCKET_ENCRYPTED".to_owned(), "0".to_owned()),
+        ])
+        .collect()
 }
 
 fn ledger(client: &Client) -> Value {

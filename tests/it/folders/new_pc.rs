@@ -198,7 +198,11 @@ fn no_room_is_freed_without_a_backup_on_another_disk() {
     assert!(refused.stderr.contains("is not finished"), "{refused:?}");
     let beside = family.disk.root().join("Backup");
     fs::create_dir(&beside).unwrap();
-    ran(family.pc.command(["household", "--encrypt-bucket", "no", "--bucket"]).arg(beside)).succeeded();
+    ran(family
+        .pc
+        .command(["household", "--encrypt-bucket", "no", "--bucket"])
+        .arg(beside))
+    .succeeded();
     wait();
     assert_eq!(family.folders()[0]["spare_copies"], 0);
     family.answer("free-room", "Photos", None).succeeded();

@@ -32,7 +32,8 @@ fn a_photo_is_listed_once_the_backup_has_it() {
     let _ = send(&app, "second.jpg", &gradient(60)).is(201);
     assert!(news(&app).is_empty());
     // The app's position passes the withheld photo.
-    home.run(["edit", "first.jpg", "--add-tag", "Garden"]).succeeded();
+    home.run(["edit", "first.jpg", "--add-tag", "Garden"])
+        .succeeded();
     assert_eq!(news(&app), ["first.jpg"]);
 
     backup.plug_in("drawer");
@@ -58,10 +59,17 @@ fn a_photo_that_stops_being_safe_leaves_the_list_until_it_is_safe_again() {
     let node = home.serve();
     let app = App::sign_in(&node, &connect(&home, "Phone"));
     let _ = send(&app, "a.jpg", &gradient(10)).is(201);
-    assert_eq!(news(&app), ["a.jpg"], "one PC alone has nothing to wait for");
+    assert_eq!(
+        news(&app),
+        ["a.jpg"],
+        "one PC alone has nothing to wait for"
+    );
 
     fs::create_dir(home.folder("same disk")).unwrap();
-    ran(home.command(["household", "--bucket"]).arg(home.folder("same disk"))).succeeded();
+    ran(home
+        .command(["household", "--bucket"])
+        .arg(home.folder("same disk")))
+    .succeeded();
     house::advance(seconds(30));
     expect_reset(&app);
     assert!(news(&app).is_empty());
@@ -76,14 +84,18 @@ fn the_app_hears_that_a_withheld_photo_was_purged_and_does_not_send_it_for_ever(
     let home = Household::found();
     let node = home.serve();
     fs::create_dir(home.folder("same disk")).unwrap();
-    ran(home.command(["household", "--bucket"]).arg(home.folder("same disk"))).succeeded();
+    ran(home
+        .command(["household", "--bucket"])
+        .arg(home.folder("same disk")))
+    .succeeded();
     let app = App::sign_in(&node, &connect(&home, "Phone"));
     let _ = send(&app, "a.jpg", &gradient(10)).is(201);
     assert!(news(&app).is_empty());
 
     let id = hex::encode(<sha2::Sha256 as sha2::Digest>::digest(gradient(10)));
     home.run(["edit", &id, "--trash", "on"]).succeeded();
-    home.run(["purge", &id, "--yes", "--last-copy", &id]).succeeded();
+    home.run(["purge", &id, "--yes", "--last-copy", &id])
+        .succeeded();
     house::settle();
     assert!(sync(&app)[0]["deletedAt"].is_string());
 }

@@ -323,7 +323,13 @@ fn system_one_of_three_devices_stores_each_checkpoint() {
     let place = BackupAddress::folder(&folder);
     let three = Three::found();
     pour(three.node(0));
-    three.homes[0].json(["household", "--encrypt-bucket", "no", "--bucket", &place.url]);
+    three.homes[0].json([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        &place.url,
+    ]);
     let count = |what: &str| fs::read_dir(folder.join(what)).map_or(0, Iterator::count);
     let all = || three.homes.iter().map(stored_by).sum::<usize>();
     // A device that finds the task taken looks again only later.
