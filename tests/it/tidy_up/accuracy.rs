@@ -71,6 +71,7 @@ fn most_proposals_for_a_generated_family_are_right_and_each_card_has_one_undo() 
         home.json(["tidy", card, "--dismiss"]);
     }
     println!("seed {seed}: {found} of {trips} trips, {right} of {all} proposals");
+    home.json(["tidy", "stacks", "--dismiss"]);
     assert_eq!(home.json(["tidy"])["cards"], serde_json::json!([]));
     assert!(10 * right >= 9 * all);
     // One year has three trips, so a small family may miss one.

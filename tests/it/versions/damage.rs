@@ -263,10 +263,10 @@ fn real_photos_with_padding_are_intact_and_those_with_a_repeated_block_are_not()
     let mut prng = Prng::new(1);
     let garbage = Vec::from_iter((0..700).map(|_| prng.below(255).to_le_bytes()[0]));
     let mut expected = Vec::new();
-    for name in ["IMG_1054.JPG", "pool.jpg", "skagen.jpg", "snow.jpg"] {
+    for name in ["donna.jpg", "pool.jpg", "skagen.jpg", "snow.jpg"] {
         let good = fs::read(folder.join(name)).unwrap();
-        let (data, end) = good.split_at(good.len() - 2);
-        assert_eq!(end, b"\xff\xd9");
+        let marker = good.windows(2).rposition(|pair| pair == b"\xff\xd9");
+        let (data, end) = good.split_at(marker.unwrap());
         let [(_, repeated), ..] = with_wrong_block(&good, &good);
         for (form, bytes, is_damaged) in [
             ("zeros", [data, &[0; 4096], end].concat(), false),

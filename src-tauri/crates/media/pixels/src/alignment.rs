@@ -105,10 +105,14 @@ fn align_grey(earlier: &Grey, later: &Grey) -> Option<Alignment> {
         search::part(earlier, later),
         REACH_OF_SEARCHED,
     );
-    // Of equally good results, this is the last one.
-    let best = [cropped, uncropped].into_iter().max_by_key(agreement)?;
-    if agreement(&best) >= Some(Agreement::Same) {
-        return best;
+    // A searched pose is judged more leniently, so it overrules a differing spot only if it has found a real crop.
+    let is_exact_crop = cropped
+        .is_some_and(|found| found.agreement == Agreement::Exact && !found.framing.is_whole());
+    if agreement(&uncropped) == Some(Agreement::Same) && !is_exact_crop {
+        return uncropped;
+    }
+    if agreement(&cropped) >= Some(Agreement::Same) {
+        return cropped;
     }
     let turned = turned_by_blocks(earlier, later);
     if turned.is_some() {
