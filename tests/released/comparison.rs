@@ -12,7 +12,7 @@ use harness::program::Program;
 use harness::skip;
 use harness::tools::project;
 
-use crate::release::{FIRST, FOURTH, Release, SECOND, THIRD};
+use crate::release::{FIFTH, FIRST, FOURTH, Release, SECOND, THIRD};
 
 /// Answers that differ from those of a release on purpose.
 struct Correction {
@@ -28,7 +28,10 @@ const RESULTS: &[&str] = &["total", "photos:", "facets."];
 /// The answer to a command that the release refused: its exit code, and the whole document, which has no name.
 const WHOLE_ANSWER: &[&str] = &["exit code: 2 became", ": None became"];
 
-/// Corrections of 68e0502. Give each new one a row in `docs/reference/compatibility.md` too.
+/// Corrections of 3a3d2fa. Give each new one an upgrade step in `CHANGELOG.md` too.
+const SINCE_FIFTH: &[Correction] = &[];
+
+/// Corrections of 68e0502 that 3a3d2fa has.
 const SINCE_FOURTH: &[Correction] = &[];
 
 /// Corrections of bbfd3aa that 68e0502 has.
@@ -131,23 +134,32 @@ fn system_answers_of_the_first_release_differ_only_where_corrected() {
     compare(
         &FIRST,
         SINCE_FIRST,
-        &[SINCE_SECOND, SINCE_THIRD, SINCE_FOURTH],
+        &[SINCE_SECOND, SINCE_THIRD, SINCE_FOURTH, SINCE_FIFTH],
     );
 }
 
 #[test]
 fn system_answers_of_the_second_release_differ_only_where_corrected() {
-    compare(&SECOND, SINCE_SECOND, &[SINCE_THIRD, SINCE_FOURTH]);
+    compare(
+        &SECOND,
+        SINCE_SECOND,
+        &[SINCE_THIRD, SINCE_FOURTH, SINCE_FIFTH],
+    );
 }
 
 #[test]
 fn system_answers_of_the_third_release_differ_only_where_corrected() {
-    compare(&THIRD, SINCE_THIRD, &[SINCE_FOURTH]);
+    compare(&THIRD, SINCE_THIRD, &[SINCE_FOURTH, SINCE_FIFTH]);
 }
 
 #[test]
 fn system_answers_of_the_fourth_release_differ_only_where_corrected() {
-    compare(&FOURTH, SINCE_FOURTH, &[]);
+    compare(&FOURTH, SINCE_FOURTH, &[SINCE_FIFTH]);
+}
+
+#[test]
+fn system_answers_of_the_fifth_release_differ_only_where_corrected() {
+    compare(&FIFTH, SINCE_FIFTH, &[]);
 }
 
 /// Checks that each changed answer is a correction of this release or of a later one, and that each of its `own`
@@ -182,7 +194,15 @@ fn changed_answers(release: &Release) -> Option<Vec<String>> {
     }
     let dir = tempfile::tempdir().unwrap();
     let mut command = Command::new(tool);
-    command.arg(with_fresh_index(&release.program()?, dir.path()));
+    // A release whose program is not kept has left its answers instead.
+    let recorded = project("../shared/released")
+        .join(release.commit)
+        .join("commands.json");
+    if recorded.exists() {
+        command.arg(recorded);
+    } else {
+        command.arg(with_fresh_index(&release.program()?, dir.path()));
+    }
     command.arg(Program::built().command().get_program());
     let compared = ran(&mut command);
     let mut lines: Vec<_> = compared.stdout.lines().map(str::to_owned).collect();

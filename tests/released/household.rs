@@ -8,9 +8,9 @@ use harness::program::Program;
 use serde_json::{Value, json};
 
 use crate::records::are_the_same;
-use crate::release::{NEWEST_LEVEL, Release, for_each_release};
+use crate::release::{NEWEST_LEVEL, Release, for_each_program};
 
-for_each_release!(
+for_each_program!(
     system_a_released_device_invites_a_current_device,
     system_a_current_device_invites_a_released_device,
     system_a_device_is_updated_in_place,

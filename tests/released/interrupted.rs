@@ -8,12 +8,10 @@ use harness::library::Household;
 use harness::program::Program;
 
 use crate::records::{all_are_as_released, all_originals_are_whole};
-use crate::release::{Release, for_each_release};
+use crate::release::{Release, for_each_program, for_each_release};
 
-for_each_release!(
-    system_an_update_killed_at_any_moment_resumes_at_the_next_start,
-    system_an_update_can_be_rolled_back_and_repeated
-);
+for_each_release!(system_an_update_killed_at_any_moment_resumes_at_the_next_start);
+for_each_program!(system_an_update_can_be_rolled_back_and_repeated);
 
 /// Whether anything was set aside as damaged.
 fn nothing_is_set_aside(home: &Household) {

@@ -3,9 +3,9 @@
 
 use harness::http::Client;
 
-use crate::release::{FOURTH, Release, THIRD};
+use crate::release::{FIFTH, FOURTH, Release, THIRD};
 
-const RELEASES: [Release; 2] = [THIRD, FOURTH];
+const RELEASES: [Release; 3] = [THIRD, FOURTH, FIFTH];
 
 #[test]
 fn a_family_phone_sees_photos_but_not_the_hidden_one() {

@@ -6,11 +6,11 @@ use harness::http::Client;
 use serde_json::{Value, json};
 
 use crate::records::differences;
-use crate::release::{FOURTH, SECOND, THIRD};
+use crate::release::{FIFTH, FOURTH, SECOND, THIRD};
 
 #[test]
 fn albums_people_and_watched_folders_are_as_released() {
-    for release in [SECOND, THIRD, FOURTH] {
+    for release in [SECOND, THIRD, FOURTH, FIFTH] {
         let home = release.stored();
         // A command ends only after it has rebuilt the index. A node would answer before that.
         assert_eq!(home.json(["search", "album:Tuscany"])["total"], 3);
@@ -35,6 +35,7 @@ fn password_tokens_and_link_still_let_people_in() {
         (SECOND, "IMG_0009.jpg"),
         (THIRD, "P0011.JPG"),
         (FOURTH, "P0011.JPG"),
+        (FIFTH, "P0011.JPG"),
     ] {
         let home = release.recovered();
         let node = home.serve();

@@ -20,6 +20,7 @@ mod folders;
 mod household;
 mod http_api;
 mod interrupted;
+mod level_five;
 mod level_four;
 mod level_three;
 mod level_two;

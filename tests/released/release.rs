@@ -12,7 +12,7 @@ use serde_json::Value;
 
 /// A released version.
 pub struct Release {
-    commit: &'static str,
+    pub commit: &'static str,
     /// The highest feature level that it supports.
     pub level: u64,
     /// Blocks and edits in its ledger.
@@ -127,31 +127,60 @@ pub const FOURTH: Release = Release {
     in_place: Some("7af5fd20306c7aa5b3810452cdd9414ef409b8ad6cf19f58382c88861eecad49"),
 };
 
+/// It has the same pictures as the fourth. Its ledger has a theft, a smart album with a link, and a caption that is held
+/// because of a link. Another program has cropped `P0014.JPG` in a watched folder.
+pub const FIFTH: Release = Release {
+    commit: "3a3d2fa",
+    level: 5,
+    blocks: 73,
+    edits: 105,
+    shown: 14,
+    finds: &[
+        ("is:trashed", 1),
+        ("is:hidden", 1),
+        ("is:archived", 1),
+        ("tag:journey", 7),
+        ("tag:from-laptop", 1),
+        ("album:Tuscany", 3),
+        ("person:\"Anna Miller\"", 1),
+        ("place:\"Holiday home\"", 1),
+        ("field.Box:>3", 3),
+        ("taken:1965", 1),
+        ("\"At the lake\"", 1),
+        ("\"Written alone\"", 1),
+        ("\"Not for visitors\"", 0),
+        ("note.txt", 1),
+    ],
+    photo: "cd682f4757dc29bac3a10d95c8a97b44065533f5f1a2b5241b5466984a15377f",
+    in_place: Some("7af5fd20306c7aa5b3810452cdd9414ef409b8ad6cf19f58382c88861eecad49"),
+};
+
 /// Makes a test for each release of each function that takes one.
 macro_rules! for_each_release {
     ($($test:ident),* $(,)?) => {
-        $(mod $test {
-            #[test]
-            fn first() {
-                super::$test(&crate::release::FIRST);
-            }
-            #[test]
-            fn second() {
-                super::$test(&crate::release::SECOND);
-            }
-            #[test]
-            fn third() {
-                super::$test(&crate::release::THIRD);
-            }
-            #[test]
-            fn fourth() {
-                super::$test(&crate::release::FOURTH);
-            }
-        })*
+        $(crate::release::for_releases!($test: first FIRST, second SECOND, third THIRD, fourth FOURTH, fifth FIFTH);)*
     };
 }
 
-pub(crate) use for_each_release;
+/// The same for the releases whose programs are kept.
+macro_rules! for_each_program {
+    ($($test:ident),* $(,)?) => {
+        $(crate::release::for_releases!($test: first FIRST, second SECOND, third THIRD, fourth FOURTH);)*
+    };
+}
+
+macro_rules! for_releases {
+    ($test:ident: $($name:ident $release:ident),*) => {
+        mod $test {
+            $(#[test]
+            fn $name() {
+                super::$test(&crate::release::$release);
+            })*
+        }
+    };
+}
+
+pub(crate) use {for_each_program, for_each_release, for_releases};
 
 /// The feature level of today's program.
 pub static NEWEST_LEVEL: LazyLock<u64> = LazyLock::new(|| {

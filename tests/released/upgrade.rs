@@ -12,9 +12,9 @@ use harness::three::Three;
 use serde_json::{Value, json};
 
 use crate::records::are_the_same;
-use crate::release::{NEWEST_LEVEL, Release, for_each_release};
+use crate::release::{NEWEST_LEVEL, Release, for_each_program};
 
-for_each_release!(
+for_each_program!(
     system_edits_continue_during_a_rolling_upgrade,
     system_a_long_offline_device_rejoins_updated_devices_and_is_updated
 );
