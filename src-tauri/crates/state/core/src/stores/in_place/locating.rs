@@ -196,17 +196,24 @@ impl InPlace {
     /// Finds a folder's disk, updates the folder's path if the disk has another root now, and records the sighting.
     fn locate_one(&self, id: FolderId, connected: &[Disk]) -> Result<Location> {
         let _alone = self.locating.lock();
-        let Some(folder) = self
-            .table
-            .lock()
-            .folders
-            .get(&id)
-            .map(|row| row.folder.clone())
-        else {
-            return Ok(Location::Unknown);
-        };
+        loop {
+            let folder = self.table.lock().folders.get(&id).map(|row| row.folder.clone());
+            let Some(folder) = folder else {
+                return Ok(Location::Unknown);
+            };
+            if let Some(location) = self.locate_from(&folder, connected)? {
+                return Ok(location);
+            }
+        }
+    }
+
+    /// Locates a folder, starting from its entry in the list. If that entry has changed meanwhile, this records nothing
+    /// and returns `None`. For example, a person has just chosen the clone of the disk. Writing the old path back would
+    /// undo that answer, and the new photos on the clone would never be imported.
+    pub(super) fn locate_from(&self, folder: &Folder, connected: &[Disk]) -> Result<Option<Location>> {
+        let id = folder.id;
         let sample = self.sample(id);
-        let (location, mut spots) = self.spots(&folder, &sample, connected);
+        let (location, mut spots) = self.spots(folder, &sample, connected);
         // Of two clones, the disk with more of the files counts. The sort is stable, so among equals the old path wins.
         spots.sort_by_key(|spot| {
             (
@@ -231,7 +238,13 @@ impl InPlace {
             .folders
             .get(&id)
             .is_some_and(|row| row.files() > 0);
+        let looked_for = folder;
+        let mut is_current = false;
         self.change_folder(id, |folder| {
+            is_current = folder == looked_for;
+            if !is_current {
+                return;
+            }
             if let Some(spot) = &spot {
                 // A folder without a disk id adopts the id of this disk only once its files have shown that this is the
                 // right disk.
@@ -253,6 +266,9 @@ impl InPlace {
             // A folder that was given up is used again if it comes back with its files.
             folder.is_given_up &= !(is_here && has_files);
         })?;
+        if !is_current {
+            return Ok(None);
+        }
         let has_moved = spot.as_ref().is_some_and(|spot| spot.path != folder.path);
         let sighting = Sighting {
             location,
@@ -265,7 +281,7 @@ impl InPlace {
             ..Sighting::default()
         };
         self.note_sighting(id, sighting, has_moved);
-        Ok(location)
+        Ok(Some(location))
     }
 
     /// The paths at which the folder would be on each connected disk that may be its own, the old path first. The

@@ -198,3 +198,16 @@ fn forgetting_leaves_the_file_and_shortens_the_list() {
     assert!(setup.list.is_empty() && length(&setup) < before);
     assert_eq!(fs::read(setup.path("photos/a.jpg")).unwrap(), b"a.jpg");
 }
+
+#[test]
+fn a_look_that_began_before_a_folder_got_a_new_path_does_not_bring_the_old_path_back() {
+    let setup = Setup::new();
+    let before = setup.list.folders().remove(0).folder;
+    let chosen = setup.path("clone");
+    fs::create_dir(&chosen).unwrap();
+    let choose = |folder: &mut folder::Folder| folder.path.clone_from(&chosen);
+    setup.list.change_folder(before.id, choose).unwrap();
+
+    assert_eq!(setup.list.locate_from(&before, &[]).unwrap(), None);
+    assert_eq!(setup.list.folders()[0].folder.path, chosen);
+}
