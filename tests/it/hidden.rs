@@ -5,6 +5,7 @@ mod callers;
 mod exports;
 mod held;
 mod pictures;
+mod receipts;
 mod small_files;
 
 use std::path::{Path, PathBuf};

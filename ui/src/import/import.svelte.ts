@@ -67,6 +67,7 @@ export class ImportState {
   async resume(): Promise<void> {
     const jobs = await this.backend.imports().catch(() => []);
     for (const job of jobs) if (!isOver(job.state) || this.jobs.has(job.id)) this.accept(job);
+    await this.dropHidden();
   }
 
   /** A browser can cancel its own uploads, but not an import on the library's computer. */
@@ -197,6 +198,8 @@ export class ImportState {
   }
 
   onEvent(event: BackendEvent): void {
+    // The event about a hidden photo names no ids.
+    if (event.type === 'photos' && !event.ids) void this.dropHidden();
     if (event.type !== 'import') return;
     const { type: _, ...job } = event;
     this.accept(job);
@@ -263,6 +266,25 @@ export class ImportState {
     this.room = null;
     this.jobs.set(job.id, whole);
     this.show();
+  }
+
+  /** Takes the photos out of the receipt that have been hidden since their import. */
+  private async dropHidden(): Promise<void> {
+    for (const job of [...this.jobs.values()].filter(({ state, ids }) => isOver(state) && ids.length > 0)) {
+      const now = await this.asShownNow(job);
+      if (!this.jobs.has(job.id)) continue;
+      // While the page Hidden is open, the answer has hidden photos, and the receipt outlasts that page.
+      const before = new Set(job.ids);
+      this.jobs.set(job.id, { ...now, ids: now.ids.filter((id) => before.has(id)) });
+      this.show();
+    }
+  }
+
+  /** The library has no receipt of a browser's uploads, so it is asked about each photo that has a thumbnail. */
+  private async asShownNow(job: ImportJob): Promise<ImportJob> {
+    if (!this.uploads.has(job.id)) return this.backend.importJob(job.id).catch(() => ({ ...job, ids: [] }));
+    const photos = await Promise.allSettled(job.ids.slice(0, SHOWN_MAX).map((id) => this.backend.photo(id)));
+    return { ...job, ids: job.ids.filter((_, at) => photos[at]?.status === 'fulfilled') };
   }
 
   private async tryToChoose(choose: () => Promise<void>): Promise<void> {

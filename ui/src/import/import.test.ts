@@ -47,6 +47,18 @@ describe('an import', () => {
     expect(imports.job).toBeNull();
   });
 
+  it('drops a photo from its receipt once that is hidden', async () => {
+    const { backend, imports } = make();
+    await imports.startPaths(['/photos']);
+    backend.setImport(FINISHED_IMPORT);
+    await waitFor(() => expect(imports.added).toEqual(FINISHED_IMPORT.ids));
+    const shown = FINISHED_IMPORT.ids.slice(1);
+    backend.importJobs[FINISHED_IMPORT.id] = { ...FINISHED_IMPORT, ids: shown };
+    imports.onEvent({ type: 'photos', height: 9, ids: null });
+    await waitFor(() => expect(imports.added).toEqual(shown));
+    expect(imports.job?.added).toBe(32);
+  });
+
   it('counts the missing previews once all files are stored', async () => {
     const backend = scriptedBackend();
     const app = new App(backend);

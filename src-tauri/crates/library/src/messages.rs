@@ -7,6 +7,7 @@ pub use kinfolio_messages::{Message, MessageText, Trouble, united};
 
 kinfolio_messages::messages! {
     SMART_ALBUM_ABOUT_HOME = "library.smart_album_about_home", "a smart album cannot ask for trips or home, because Kinfolio learns from your photos where you live, and that can change: name a place or a time instead";
+    REMARKS_ON_HIDDEN = "import.remarks_on_hidden", "some warnings are about hidden photos, so they are not listed here: these photos are on the page Hidden";
     BAD_PHONE_ADDRESS = "phone.bad_address", "{variable} is not valid: write it like {example}";
     CANNOT_LISTEN = "phone.cannot_listen", "cannot listen on {address} ({error}): close the program that uses it, or set {variable}";
 }

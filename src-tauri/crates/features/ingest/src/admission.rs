@@ -39,6 +39,7 @@ use kinfolio_messages::Message;
 
 use crate::Ingest;
 use crate::batch::Batch;
+use crate::import::Remark;
 use crate::origin::Origin;
 use crate::record;
 use crate::takeout_parts::TakeoutParts;
@@ -84,7 +85,7 @@ pub(crate) struct Written {
     /// The number of photos where a file filled in a missing or estimated value.
     pub(crate) completed: u64,
     /// The files whose values differ from those of their photo, or whose change the gate holds, with the reasons.
-    pub(crate) differing: Vec<(String, Vec<Message>)>,
+    pub(crate) differing: Vec<Remark>,
     /// Custom fields that the files have values for, but that the household has not defined.
     pub(crate) undefined: BTreeSet<String>,
     /// The ledger's answer to the edits that were sent last.

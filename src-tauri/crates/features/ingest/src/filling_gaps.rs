@@ -23,6 +23,7 @@ use kinfolio_formats::details::ListState;
 use kinfolio_formats::xmp::packed;
 use kinfolio_messages::Message;
 
+use crate::import::Remark;
 use crate::record::{merge_labels, own_fields};
 use crate::{Ingest, awaited_lists, messages};
 
@@ -103,7 +104,7 @@ pub(crate) struct MergedEdits {
     /// Photos where a file filled in a missing or estimated value.
     pub(crate) completed: u64,
     /// Files whose metadata differs from the photo's current values, with the differences.
-    pub(crate) differing: Vec<(String, Vec<Message>)>,
+    pub(crate) differing: Vec<Remark>,
 }
 
 /// The part of a file's details that is new to its photo.
@@ -210,7 +211,11 @@ impl MetadataMerger {
                 }
                 merged.completed += u64::from(new_details.fills != PhotoChange::default());
                 if !new_details.differing.is_empty() {
-                    merged.differing.push((path, new_details.differing));
+                    merged.differing.push(Remark {
+                        photo: id,
+                        path,
+                        messages: new_details.differing,
+                    });
                 }
                 let change = if keeps_all {
                     new_details.all

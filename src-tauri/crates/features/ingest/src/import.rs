@@ -100,8 +100,8 @@ pub struct Job {
     pub completed: u64,
     /// Duplicates with metadata that differs from the current values. The current values stay.
     pub differing_count: u64,
-    /// The first [`WARNED_MAX`] files of `differing_count`, as escaped paths with the differences. Empty in events.
-    pub differing: Vec<(String, Vec<Message>)>,
+    /// The first [`WARNED_MAX`] files of `differing_count`, with the differences. Empty in events.
+    pub differing: Vec<Remark>,
     /// Files that were found but not imported, because the import was cancelled.
     pub left: u64,
     /// Files that could not be imported.
@@ -112,8 +112,8 @@ pub struct Job {
     pub left_out: FileList,
     /// Files that were imported, although some of their data could not be read.
     pub warned_count: u64,
-    /// The first [`WARNED_MAX`] files of `warned_count`, as escaped paths with the warnings. Empty in events.
-    pub warned: Vec<(String, Vec<Message>)>,
+    /// The first [`WARNED_MAX`] files of `warned_count`, with the warnings. Empty in events.
+    pub warned: Vec<Remark>,
     /// Bytes processed.
     pub bytes: u64,
     /// Its duration so far, in seconds.
@@ -134,6 +134,17 @@ pub struct Job {
     pub waiting_for: Vec<PathBuf>,
     /// Notes for the user about the whole import.
     pub notes: Vec<Message>,
+}
+
+/// What a receipt says about a file that the library has.
+#[derive(Clone, Debug)]
+pub struct Remark {
+    /// The file's photo. Only a caller who may see that photo gets the remark, because it can quote a caption.
+    pub photo: FileHash,
+    /// The escaped path of the file.
+    pub path: String,
+    /// The warnings, or the differences.
+    pub messages: Vec<Message>,
 }
 
 /// The state of an import.

@@ -284,7 +284,7 @@ pub async fn record(ingest: &Ingest, upload: Upload, received: Received) -> Resu
     }
     admission.finish(notes).await?;
     let written = std::mem::take(&mut admission.written);
-    let messages = written.differing.into_iter().flat_map(|file| file.1);
+    let messages = written.differing.into_iter().flat_map(|file| file.messages);
     if uploaded.new {
         uploaded.warnings.extend(messages);
         // Admission may have trashed or purged the new file, because people have removed its picture.

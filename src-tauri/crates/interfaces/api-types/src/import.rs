@@ -1,9 +1,11 @@
 //! Imports: their sources and progress.
 
+use std::collections::HashSet;
+
 use kinfolio_library::catalog::View;
 use kinfolio_library::file_list::FileList;
-use kinfolio_library::import::{Job, JobState, path_text};
-use kinfolio_library::messages::{Message, united};
+use kinfolio_library::import::{Job, JobState, Remark, path_text};
+use kinfolio_library::messages::{Message, REMARKS_ON_HIDDEN, united};
 use serde::{Deserialize, Serialize};
 
 use super::said::SaidBody;
@@ -214,11 +216,17 @@ impl ImportState {
 }
 
 /// Files, each with the messages about it.
-fn named(files: &[(String, Vec<Message>)]) -> Vec<Rejected> {
-    let files = files.iter();
-    files
-        .map(|(path, said)| Rejected::new(path, said))
+fn named<'r>(remarks: impl IntoIterator<Item = &'r Remark>) -> Vec<Rejected> {
+    let remarks = remarks.into_iter();
+    remarks
+        .map(|remark| Rejected::new(&remark.path, &remark.messages))
         .collect()
+}
+
+/// What the name of a photo shares with those of its sidecars: `IMG_1` for `Photos/IMG_1.JPG.json`.
+fn stem(path: &str) -> &str {
+    let name = path.rsplit(['/', '\\']).next().unwrap_or(path);
+    name.split('.').next().unwrap_or(name)
 }
 
 /// A file that could not be imported, or has a problem.
@@ -235,13 +243,12 @@ pub struct Rejected {
 
 impl ImportJob {
     /// Converts what a caller may know of a job. Only admins get the paths of files that were left out, which can name
-    /// anything on the disk, and the paths that may be those of hidden photos.
+    /// anything on the disk, and the paths that may turn out to be those of hidden photos.
     pub fn shown_to(job: &Job, view: &View, is_admin: bool) -> Self {
         let mut body = Self::new(job);
-        let ids = view
-            .shown_among(job.ids.iter().copied())
-            .unwrap_or_default();
-        body.ids = ids.iter().map(ToString::to_string).collect();
+        if view.withholds_any().unwrap_or(true) {
+            body.leave_out_hidden(job, view);
+        }
         if is_admin {
             return body;
         }
@@ -253,6 +260,40 @@ impl ImportJob {
             (body.current, body.paths, body.waiting_for, body.notes) = Default::default();
         }
         body
+    }
+
+    /// Takes out the photos that `view` withholds, and whatever names them. The counts stay, because people compare
+    /// them with their card.
+    fn leave_out_hidden(&mut self, job: &Job, view: &View) {
+        let ids = view
+            .shown_among(job.ids.iter().copied())
+            .unwrap_or_default();
+        self.ids = ids.iter().map(ToString::to_string).collect();
+
+        let is_shown = |remark: &&Remark| matches!(view.withholds(&remark.photo), Ok(false));
+        self.differing = named(job.differing.iter().filter(is_shown));
+        self.warned = named(job.warned.iter().filter(is_shown));
+        if self.differing.len() + self.warned.len() < job.differing.len() + job.warned.len() {
+            self.notes.push(Note::new(&REMARKS_ON_HIDDEN.into()));
+        }
+
+        let shown = HashSet::<_>::from_iter(&ids);
+        let hidden = Vec::from_iter(job.ids.iter().copied().filter(|id| !shown.contains(id)));
+        let hidden = view
+            .clone()
+            .with_hidden()
+            .photos(&hidden)
+            .unwrap_or_default();
+        let mut stems = HashSet::<_>::from_iter(hidden.iter().map(|photo| stem(&photo.name)));
+        let remarks = job.differing.iter().chain(&job.warned);
+        stems.extend(
+            remarks
+                .filter(|remark| !is_shown(remark))
+                .map(|remark| stem(&remark.path)),
+        );
+        self.left_out
+            .retain(|file| !stems.contains(stem(&file.path)));
+        self.paths.retain(|path| !stems.contains(stem(path)));
     }
 
     /// Converts the whole job.

@@ -77,6 +77,13 @@ impl View {
         self
     }
 
+    /// The same view with all photos.
+    #[must_use]
+    pub fn with_hidden(mut self) -> View {
+        self.shown.shows_hidden = true;
+        self
+    }
+
     /// The same view, whose months also have the archived photos.
     #[must_use]
     pub fn with_archived(&self) -> View {

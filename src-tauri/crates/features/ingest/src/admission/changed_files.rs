@@ -26,6 +26,7 @@ use kinfolio_messages::Message;
 use tokio::time::Instant;
 
 use super::Admission;
+use crate::import::Remark;
 use crate::messages;
 use crate::versions::{self, ArrivedFile, EarlierFile, NewFile};
 
@@ -297,8 +298,11 @@ impl Admission {
         let past = Past::of(&self.ingest.projection().view(), &earlier.photo.id)?;
         let differing = overruled(&past, earlier, change.difference());
         if !differing.is_empty() {
-            let path = escaped_path(&source.path);
-            self.written.differing.push((path, differing));
+            self.written.differing.push(Remark {
+                photo: earlier.photo.id,
+                path: escaped_path(&source.path),
+                messages: differing,
+            });
         }
         Ok(())
     }

@@ -27,6 +27,7 @@ use super::Admission;
 use crate::arrangements::Arrangements;
 use crate::filling_gaps::{MetadataMerger, split_into_groups};
 use crate::folders::Folders;
+use crate::import::Remark;
 use crate::messages;
 use crate::shared_labels::missing_labels;
 
@@ -205,9 +206,11 @@ impl Admission {
             } else {
                 messages::HELD
             };
-            self.written
-                .differing
-                .push((photo.name, vec![message.into()]));
+            self.written.differing.push(Remark {
+                photo: id,
+                path: photo.name,
+                messages: vec![message.into()],
+            });
         }
         Ok(())
     }

@@ -36,6 +36,6 @@ pub(super) fn unread(
     let mut differences = merged
         .differing
         .into_iter()
-        .flat_map(|(_, reasons)| reasons);
+        .flat_map(|remark| remark.messages);
     Ok(differences.next().filter(|_| !has_sidecar))
 }

@@ -27,7 +27,7 @@ use tokio::sync::{mpsc, watch};
 use tokio::time::Instant;
 
 use super::journal::{self, Plan};
-use super::{Job, JobState, TRACK_NOTES_MAX, WARNED_MAX};
+use super::{Job, JobState, Remark, TRACK_NOTES_MAX, WARNED_MAX};
 use crate::admission::{Admission, Verdict, Written};
 use crate::error::IngestError;
 use crate::{Ingest, drawing, messages};
@@ -290,7 +290,7 @@ impl Import<'_> {
             Candidate::New(new) => (new.id, self.plan.shown(escaped_path(&new.path))),
             Candidate::Known(known) => {
                 known.path = self.plan.shown(take(&mut known.path));
-                self.warn(&known.path, &known.described.warnings);
+                self.warn(known.id, &known.path, &known.described.warnings);
                 self.change(|job| job.repaired += u64::from(known.repaired));
                 (known.id, known.path.clone())
             }
@@ -305,7 +305,7 @@ impl Import<'_> {
         match verdict {
             Verdict::New(mut warnings) => {
                 self.take_notes(&mut warnings);
-                self.warn(&path, &warnings);
+                self.warn(id, &path, &warnings);
             }
             // An earlier run of this import has added the file, so the receipt counts it as added.
             Verdict::Duplicate(_) if is_first && self.is_added_by_this_import(id).await? => {
@@ -360,12 +360,16 @@ impl Import<'_> {
         }
     }
 
-    fn warn(&self, path: &str, warnings: &[Message]) {
+    fn warn(&self, photo: FileHash, path: &str, warnings: &[Message]) {
         if !warnings.is_empty() {
             self.change(|job| {
                 job.warned_count += 1;
                 if job.warned.len() < WARNED_MAX {
-                    job.warned.push((path.to_owned(), warnings.to_vec()));
+                    job.warned.push(Remark {
+                        photo,
+                        path: path.to_owned(),
+                        messages: warnings.to_vec(),
+                    });
                 }
             });
         }

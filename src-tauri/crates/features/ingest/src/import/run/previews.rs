@@ -46,9 +46,11 @@ impl Import<'_> {
         for (id, path) in paths {
             match ingest.find_photo(id).await?.filter(|photo| !photo.purged) {
                 Some(photo) if !photo.metadata.is_undrawn => {
-                    self.warn(&path, &photo.metadata.warnings);
+                    self.warn(photo.id, &path, &photo.metadata.warnings);
                 }
-                Some(_) if !summary.cancelled => self.warn(&path, &[messages::UNDRAWN.into()]),
+                Some(photo) if !summary.cancelled => {
+                    self.warn(photo.id, &path, &[messages::UNDRAWN.into()])
+                }
                 _ => {}
             }
         }
