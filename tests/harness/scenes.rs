@@ -61,6 +61,21 @@ pub fn shot(scene: u64, take: u32, outcome: Outcome, time: &str) -> Vec<u8> {
     .concat()
 }
 
+/// A copy of a shot at half its size and without metadata, as a mail program makes it.
+///
+/// # Panics
+/// The shot is no picture.
+#[must_use]
+pub fn for_mail(shot: &[u8]) -> Vec<u8> {
+    let picture = image::load_from_memory(shot).expect("a picture");
+    let small = picture.thumbnail(picture.width() / 2, picture.height() / 2);
+    let mut jpeg = Vec::new();
+    JpegEncoder::new_with_quality(&mut jpeg, 90)
+        .encode_image(&small)
+        .expect("a JPEG");
+    jpeg
+}
+
 /// Shots of one scene, two seconds apart from `minute`, such as `2026:07:12 10:20`. They are at most 30.
 pub fn series(scene: u64, count: u32, minute: &str) -> impl Iterator<Item = Vec<u8>> {
     (0..count).map(move |take| {

@@ -2,6 +2,7 @@
 
 mod awaited;
 mod callers;
+mod copies;
 mod exports;
 mod held;
 mod pictures;

@@ -15,7 +15,7 @@
   go={t('hide.go')}
   act={() => actions.hide(subject)}
   why={whyUnchanged}
-  onclose={() => actions.dismiss()}
+  onclose={() => actions.dismiss('hide')}
 >
   <p>{t('hide.lead')}</p>
   <HidingLimits />

@@ -1,6 +1,7 @@
 <script lang="ts">
   import Editor from '../edit/Editor.svelte';
   import ExportQuestion from '../export/ExportQuestion.svelte';
+  import HideCopiesQuestion from '../hidden/HideCopiesQuestion.svelte';
   import HideQuestion from '../hidden/HideQuestion.svelte';
   import type { Question, Subject } from './actions.svelte';
   import DateQuestion from './DateQuestion.svelte';
@@ -29,6 +30,8 @@
   <ExportQuestion {subject} sharing={question === 'share'} />
 {:else if question === 'hide'}
   <HideQuestion {subject} />
+{:else if question === 'hide-copies'}
+  <HideCopiesQuestion {subject} />
 {:else if question === 'purge'}
   <PurgeQuestion {subject} />
 {/if}

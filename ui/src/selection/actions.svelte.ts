@@ -10,14 +10,24 @@ import type { SelectionState } from './selection.svelte';
 
 /** An action that opens a dialog first. */
 export type Question =
-  'tag' | 'album' | 'person' | 'date' | 'place' | 'edit' | 'share' | 'export' | 'purge' | 'hide';
+  | 'tag'
+  | 'album'
+  | 'person'
+  | 'date'
+  | 'place'
+  | 'edit'
+  | 'share'
+  | 'export'
+  | 'purge'
+  | 'hide'
+  | 'hide-copies';
 
 /** The request that a caller must be allowed to send for a question. */
 export function requestOf(question: Question): Request {
   if (question === 'share' || question === 'export') return 'POST /api/v1/downloads';
   if (question === 'purge') return 'POST /api/v1/purge';
   // Those who cannot see hidden photos cannot hide any.
-  return question === 'hide' ? 'POST /api/v1/hidden/unlock' : 'POST /api/v1/edits';
+  return question.startsWith('hide') ? 'POST /api/v1/hidden/unlock' : 'POST /api/v1/edits';
 }
 
 /** The photos of an action. */
@@ -114,8 +124,9 @@ export class PhotoActions {
     if (this.asking) this.asking = { ...this.asking, subject: this.asked };
   }
 
-  dismiss(): void {
-    this.asking = null;
+  /** Closes the dialog. With `question`, a dialog that has followed that one stays open. */
+  dismiss(question?: Question): void {
+    if (!question || question === this.asking?.question) this.asking = null;
   }
 
   /** Changes the selected or open photos. A notice shows errors. */
@@ -189,9 +200,13 @@ export class PhotoActions {
     await this.leaving({ trash: false }, 'actions.restored', subject);
   }
 
-  /** Throws on failure. The notice offers no undo, because that may need the password. */
+  /**
+   * Hides photos, and then asks about their copies that are still shown. Throws on failure. The notice offers no undo,
+   * because that may need the password.
+   */
   async hide(subject: Subject): Promise<void> {
     const opened = this.around.opened();
+    const isAboutCopies = this.asking?.question === 'hide-copies';
     const done = await this.attempt(subject, { hidden: true });
     if (!done) return;
     this.asking = null;
@@ -199,7 +214,9 @@ export class PhotoActions {
       t(done.state === 'pending' ? 'actions.hidden.here' : 'actions.hidden', { count: done.photos }),
       'done',
     );
-    this.forget(opened);
+    if (!isAboutCopies) this.forget(opened);
+    const ids = done.shown_copies ?? [];
+    if (ids.length > 0) this.ask('hide-copies', { which: { ids }, count: ids.length, row: null });
   }
 
   async unhide(): Promise<void> {

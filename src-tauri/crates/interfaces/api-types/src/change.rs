@@ -233,6 +233,10 @@ pub struct EditsDone {
     /// photo has no such RAW file, video or original.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub stayed: Vec<String>,
+    /// When photos are hidden: the ids of their copies that are still shown, such as smaller ones for an e-mail.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
+    pub shown_copies: Vec<FileHash>,
     /// If the query matches no photo: the same query with similar names, such as the tag `never delete` for `delete`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub did_you_mean: Vec<AlternativeBody>,
@@ -246,6 +250,7 @@ impl From<Done> for EditsDone {
             photos: done.photos,
             unchanged: false,
             stayed: Vec::new(),
+            shown_copies: Vec::new(),
             did_you_mean: Vec::new(),
         }
     }

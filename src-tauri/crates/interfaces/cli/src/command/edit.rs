@@ -10,7 +10,7 @@ use super::search::{did_you_mean, with_query};
 use crate::api::Api;
 use crate::arguments::{OnOff, query};
 use crate::failure::Result;
-use crate::output::{Output, PASSED_ON, counted, grouped};
+use crate::output::{Output, PASSED_ON, counted, grouped, print_error};
 use crate::sharing;
 
 #[derive(Debug, Args)]
@@ -45,7 +45,7 @@ pub(crate) struct EditArgs {
     /// Move to the trash, or restore from it
     #[arg(long, value_name = "on|off")]
     pub(crate) trash: Option<OnOff>,
-    /// Hide from the app, phones, links and tokens, or show again. This does not encrypt
+    /// Hide from the app, phones, links and tokens, or show again. Asks about their copies. This does not encrypt
     #[arg(long, value_name = "on|off")]
     pub(crate) hide: Option<OnOff>,
     /// Leave out of the timeline, or put back
@@ -108,13 +108,47 @@ pub(crate) async fn run(api: &Api, args: &EditArgs, output: &Output) -> Result<(
     if args.hide.is_some_and(Into::into) {
         let status: LedgerStatus = api.get("/api/v1/ledger").await?;
         for member in status.members.iter().filter(|one| one.shows_hidden) {
-            crate::output::print_error(&format!(
+            print_error(&format!(
                 "{:?} runs an older version, and shows hidden photos until you update it.",
                 member.name
             ));
         }
     }
-    output.print(&apply(api, args, output).await?, describe)
+    let mut done = apply(api, args, output).await?;
+    if !done.shown_copies.is_empty() {
+        done = hide_copies(api, done, output, args.yes).await?;
+    }
+    output.print(&done, describe)
+}
+
+/// Offers to hide the copies of the photos that `done` has hidden. Those photos stay hidden whatever the answer is,
+/// because a refusal would leave them on show.
+async fn hide_copies(api: &Api, done: EditsDone, output: &Output, yes: bool) -> Result<EditsDone> {
+    if !yes {
+        let count = done.shown_copies.len() as u64;
+        let copies = counted(
+            count,
+            "copy of these photos is",
+            "copies of these photos are",
+        );
+        print_error(&format!("kinfolio: {copies} still shown:"));
+        for id in &done.shown_copies {
+            print_error(&format!("  {id}"));
+        }
+        if !output.asks(yes) {
+            print_error("kinfolio: to hide the copies too, repeat the command with --yes");
+            return Ok(done);
+        }
+        if output.agreed("Hide the copies too?").await.is_err() {
+            return Ok(done);
+        }
+    }
+    let body = serde_json::json!({ "ids": done.shown_copies, "change": { "hidden": true } });
+    let more: EditsDone = api.post("/api/v1/edits", &body).await?;
+    Ok(EditsDone {
+        photos: done.photos + more.photos,
+        ..more
+    })
 }
 
 async fn apply(api: &Api, args: &EditArgs, output: &Output) -> Result<EditsDone> {

@@ -7,9 +7,9 @@ use kinfolio_api_types::bodies;
 use kinfolio_api_types::change::{EditsBody, EditsDone, PurgeBody, ShiftBody};
 use kinfolio_api_types::foreseen::PurgeForeseen;
 use kinfolio_api_types::names::{NamesBody, NamesFound};
-use kinfolio_library::catalog::{FileHash, PhotoChange};
+use kinfolio_library::catalog::{FileHash, PhotoChange, View};
 use kinfolio_library::edit::{self, Done, Selection, near_misses};
-use kinfolio_library::{Library, file_names, purge};
+use kinfolio_library::{Library, alike, file_names, purge};
 
 use super::sharing::ShareParams;
 use crate::extract::{self, Query};
@@ -32,11 +32,19 @@ pub(crate) async fn apply(
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query.clone(), body.except, body.group)?;
     let change = PhotoChange::try_from(body.change)?;
+    // Afterwards the caller cannot see the hidden photos any more, so their copies are found first.
+    let mut copies = Vec::new();
+    if change.hidden == Some(true) {
+        copies = alike::copies::of(&library, selection.clone()).await?;
+    }
     let done = edit::apply(&library, selection, change, share.or_unsaid()).await?;
+    let shown = move |view: &View| Ok(view.clone().without_hidden().shown_among(copies)?);
+    let shown_copies = library.core().read(shown).await?;
     let unchanged =
         done.photos > 0 && kinfolio_library::undo::latest_changed_nothing(library.core()).await?;
     Ok(Json(EditsDone {
         unchanged,
+        shown_copies,
         ..answer(&library, done, body.query).await?
     }))
 }

@@ -197,7 +197,12 @@ impl InPlace {
     fn locate_one(&self, id: FolderId, connected: &[Disk]) -> Result<Location> {
         let _alone = self.locating.lock();
         loop {
-            let folder = self.table.lock().folders.get(&id).map(|row| row.folder.clone());
+            let folder = self
+                .table
+                .lock()
+                .folders
+                .get(&id)
+                .map(|row| row.folder.clone());
             let Some(folder) = folder else {
                 return Ok(Location::Unknown);
             };
@@ -210,7 +215,11 @@ impl InPlace {
     /// Locates a folder, starting from its entry in the list. If that entry has changed meanwhile, this records nothing
     /// and returns `None`. For example, a person has just chosen the clone of the disk. Writing the old path back would
     /// undo that answer, and the new photos on the clone would never be imported.
-    pub(super) fn locate_from(&self, folder: &Folder, connected: &[Disk]) -> Result<Option<Location>> {
+    pub(super) fn locate_from(
+        &self,
+        folder: &Folder,
+        connected: &[Disk],
+    ) -> Result<Option<Location>> {
         let id = folder.id;
         let sample = self.sample(id);
         let (location, mut spots) = self.spots(folder, &sample, connected);
