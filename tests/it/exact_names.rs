@@ -116,6 +116,15 @@ fn exports_lists_and_smart_albums_match_exactly_and_the_app_gets_what_it_showed(
     let to = home.folder("out");
     let exported = home.json(["export", query, "--to", to.to_str().unwrap()]);
     assert_eq!(exported["found"], 1);
+    let missed = home.json(["export", "tag:private", "--to", to.to_str().unwrap()]);
+    assert_eq!(missed["found"], 0);
+    assert_eq!(missed["did_you_mean"][0]["word"], "private things");
+    let zip = client.send(
+        "POST",
+        "/api/v1/downloads",
+        &json!({ "query": "tag:private" }),
+    );
+    assert_eq!(zip.is(201).json()["did_you_mean"], missed["did_you_mean"]);
     let list = client.send("POST", "/api/v1/photo-list", &json!({ "query": query }));
     let rows = |csv: &str| csv.lines().count() - 1;
     assert_eq!(rows(&String::from_utf8_lossy(&list.is(200).body)), 1);

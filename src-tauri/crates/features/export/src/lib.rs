@@ -42,7 +42,7 @@ use kinfolio_common::hex_id;
 use kinfolio_core::copies::substitutes;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::event::Listener;
-use kinfolio_core::reading::query::Searcher;
+use kinfolio_core::reading::query::{Alternative, Searcher};
 use kinfolio_core::reading::selection::Selection;
 use kinfolio_core::services::PhotoFiles;
 use kinfolio_core::tasks::jobs::{self, Entry, Jobs};
@@ -106,6 +106,8 @@ pub struct Job {
     pub found: u64,
     /// The hidden files among those that the selection has found.
     pub hidden: HiddenFiles,
+    /// If the query has found nothing: the same query with similar names.
+    pub near_misses: Vec<Alternative>,
     /// The number of files that were written.
     pub exported: u64,
     /// How many of `exported` are edited photos, which were written as a JPEG instead of their original.
@@ -199,6 +201,7 @@ impl Job {
             current: None,
             error: None,
             error_code: None,
+            near_misses: Vec::new(),
             to,
         }
     }

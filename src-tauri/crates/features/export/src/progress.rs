@@ -60,6 +60,7 @@ impl Progress {
             current: job.current.clone(),
             error: job.error.clone(),
             to: job.to.clone(),
+            near_misses: job.near_misses.clone(),
             ..*job
         };
         drop(job);

@@ -14,7 +14,7 @@ use std::sync::Arc;
 use kinfolio_catalog::{FileHash, Kind, LabelKind};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::reading::selection::Selection;
-use kinfolio_core::reading::{labels, query};
+use kinfolio_core::reading::{labels, near_misses, query};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
@@ -131,7 +131,14 @@ impl Export<'_> {
         }
         let photos = selecting::exported_photos(caller, request.photos.clone(), request.purpose);
         let (photos, hidden) = self.unless_stopped(photos).await?;
+        let near_misses = match &request.photos {
+            Selection::Query { query, .. } if photos.is_empty() => {
+                near_misses::of(&exporter.searcher, query).await?
+            }
+            _ => Vec::new(),
+        };
         self.progress.change(|job| {
+            job.near_misses = near_misses;
             job.found = photos.iter().flatten().count() as u64;
             job.hidden = hidden;
         });

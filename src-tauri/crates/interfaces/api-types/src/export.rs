@@ -6,6 +6,7 @@ use kinfolio_library::import::path_text;
 use serde::{Deserialize, Serialize};
 
 use crate::Problem;
+use crate::search::AlternativeBody;
 
 selection_body! {
     /// The photos to export, selected by ids or by a query. A query finds hidden photos only if it has `is:hidden`, or
@@ -71,6 +72,9 @@ pub struct DownloadBody {
     pub url: String,
     /// The hidden files in it.
     pub hidden: u64,
+    /// If the query matches no photo: the same query with similar names.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub did_you_mean: Vec<AlternativeBody>,
 }
 
 /// The form of exported files.
@@ -186,6 +190,9 @@ pub struct ExportJob {
     /// Files that the query finds and that are left out, because they are hidden or may contain a hidden photo.
     #[serde(default)]
     pub hidden_left_out: u64,
+    /// If the query matches no photo: the same query with similar names.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub did_you_mean: Vec<AlternativeBody>,
     /// Processed photos: `exported + present + failed_count`.
     pub processed: u64,
     /// Originals written.
@@ -271,6 +278,7 @@ impl From<&Job> for ExportJob {
             found: job.found,
             hidden: job.hidden.included,
             hidden_left_out: job.hidden.left_out,
+            did_you_mean: crate::bodies(job.near_misses.clone()),
             processed: job.processed(),
             exported: job.exported,
             present: job.present,

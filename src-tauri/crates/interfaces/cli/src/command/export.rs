@@ -10,6 +10,7 @@ use clap::Args;
 use kinfolio_api_types::export::{
     ExportBody, ExportJob, ExportState, FormatBody, FormatName, NotExported,
 };
+use kinfolio_api_types::search::AlternativeBody;
 use kinfolio_library::export::TEMPLATE;
 use kinfolio_library::export::Template;
 use kinfolio_library::export::updated::BY_DATE;
@@ -17,7 +18,7 @@ use kinfolio_library::import::path_text;
 use serde::Serialize;
 
 use super::chosen::{NameMatch, PhotoSelection, chosen};
-use super::search::with_query;
+use super::search::{did_you_mean, with_query};
 use crate::api::Api;
 use crate::arguments::query;
 use crate::failure::{Failure, PARTLY_DONE, Result};
@@ -101,6 +102,9 @@ struct Exported {
     hidden: u64,
     /// Files that were left out, because they are hidden or may contain a hidden photo.
     hidden_left_out: u64,
+    /// If the query matches no photo: the same query with similar names.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    did_you_mean: Vec<AlternativeBody>,
     /// Originals written.
     exported: u64,
     /// Of those, edited photos that were written as JPEG instead.
@@ -237,6 +241,7 @@ fn exported(job: ExportJob) -> Exported {
         found: job.found,
         hidden: job.hidden,
         hidden_left_out: job.hidden_left_out,
+        did_you_mean: job.did_you_mean,
         exported: job.exported,
         there: job.present,
         edited: job.edited,
@@ -259,6 +264,7 @@ fn describe(done: &Exported) -> String {
         text.push_str(&format!(", {} failed", done.failed_count));
     }
     push_line!(text, ", of {} found.", done.found);
+    text += &did_you_mean(&done.did_you_mean);
     if done.hidden > 0 {
         let hidden = counted(done.hidden, "hidden photo", "hidden photos");
         push_line!(

@@ -7,15 +7,15 @@ use axum::extract::State;
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
-use kinfolio_api_types::Problem;
 use kinfolio_api_types::export::{DownloadBody, FormatBody, NewDownload};
+use kinfolio_api_types::{Problem, bodies};
 use kinfolio_http_access::Caller;
 use kinfolio_library::access::Grant;
 use kinfolio_library::catalog::{FileHash, PhotoFile};
-use kinfolio_library::edit::Selection;
+use kinfolio_library::edit::{Selection, near_misses};
 use kinfolio_library::export::copy::{self, Content, PhotoCopy};
 use kinfolio_library::export::{self, DownloadPermit, ExportError, ExportId, Purpose};
-use kinfolio_library::{Library, LibraryError, browse};
+use kinfolio_library::{Library, LibraryError, browse, query};
 use parking_lot::Mutex;
 
 use super::edits::selected;
@@ -91,6 +91,13 @@ pub(crate) async fn prepare_download(
     let photos = selected(body.ids, body.query, body.except, body.group)?;
     export::check(library.exporter(), &photos).await?;
     let hidden = export::count_hidden(library.exporter(), photos.clone(), purpose).await?;
+    let searcher = library.searcher();
+    let mut did_you_mean = Vec::new();
+    if let Selection::Query { query: text, .. } = &photos
+        && query::count(searcher, text).await? == 0
+    {
+        did_you_mean = bodies(near_misses::of(searcher, text).await?);
+    }
     let name = body
         .name
         .as_deref()
@@ -113,6 +120,7 @@ pub(crate) async fn prepare_download(
         Json(DownloadBody {
             url,
             hidden: hidden.included,
+            did_you_mean,
         }),
     ))
 }
