@@ -223,6 +223,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/backup/paused-access": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Lists the links, tokens and phones that a restore has switched off
+         * @description A backup can be older than a revocation, so they wait on all devices until a person resumes them. `access_paused`
+         *     in `GET /api/v1/ledger` says whether there are any.
+         */
+        get: operations["paused_access"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/backup/prepare": {
         parameters: {
             query?: never;
@@ -275,9 +296,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Switches links and tokens on again
-         * @description A restore from a backup with a gap switches them off, because the gap may have hidden a photo or revoked one of
-         *     them. `access_paused` in `GET /api/v1/ledger` says so. This also applies the settings from behind the gap.
+         * Switches links, tokens and phones on again
+         * @description `GET /api/v1/backup/paused-access` lists them. After a restore with a gap, this also applies the settings from
+         *     behind the gap.
          */
         post: operations["resume_access"];
         delete?: never;
@@ -1015,7 +1036,8 @@ export interface paths {
          * Unlocks the hidden photos
          * @description Any request with `?hidden=KEY` and the same credentials includes hidden photos, for an hour and on this device. The
          *     answer is 403 with `password_needed` or `wrong_password` if the household has a password and it was not given, and
-         *     with `not_for_phones` for the token of a phone.
+         *     with `not_for_phones` for the token of a phone. Without a password only the PC itself and `admin` get a key, and
+         *     others get `password_not_set`. After a restore they get `locked_after_restore`, until the password is set or removed.
          */
         post: operations["unlock_hidden"];
         delete?: never;
@@ -1118,7 +1140,8 @@ export interface paths {
         get?: never;
         /**
          * Sets the household's password
-         * @description People who sign in with it have the scope `edit`. Browsers that signed in with the earlier one are signed out.
+         * @description People who sign in with it have the scope `edit`. Browsers that signed in with the earlier one are signed out. A
+         *     password that a stolen device may know is refused with `stolen_password`.
          */
         put: operations["set_password"];
         post?: never;
@@ -1208,7 +1231,7 @@ export interface paths {
         post?: never;
         /**
          * Closes the list of steps after a theft
-         * @description Refused until the recovery key is replaced.
+         * @description Refused until the recovery key and the password are replaced.
          */
         delete: operations["close_theft"];
         options?: never;
@@ -3319,10 +3342,14 @@ export interface components {
             /** @description When it was last seen; `null` if that is not known. */
             seen_at?: string | null;
         };
-        /** @description Whether links and tokens were switched on again. */
+        /** @description Which links, tokens and phones were switched on again. */
         AccessResumed: {
             /** @description `false` if no restore had switched any off. */
             resumed: boolean;
+            /** @description Those that were revoked instead. */
+            revoked: components["schemas"]["PausedBody"][];
+            /** @description Those that work again. */
+            working: components["schemas"]["PausedBody"][];
         };
         /** @description How a photo is shown. The values apply in this order. Absent ones change nothing, so `{}` resets the photo. */
         AdjustmentsBody: {
@@ -3375,7 +3402,7 @@ export interface components {
          * @description Identifies a piece of advice.
          * @enum {string}
          */
-        AdviceId: "lost" | "update" | "repairing" | "copied" | "superseded" | "removed" | "disagree" | "left_out" | "read_only" | "links_to_clean" | "much_damage" | "new_versions" | "new_disk" | "device_overdue" | "disk_overdue" | "cloud_overdue" | "folders_missing" | "folders_overdue" | "folders_trouble" | "folders_coming" | "set_up" | "set_up_or_turn_on" | "turn_on" | "wait_for_device" | "wait_for_disk" | "connect_disk" | "repair" | "same_disk" | "keep_originals" | "resume" | "copying_to_device" | "copying_to_backup" | "set_up_for_folders" | "backing_up_folders" | "folders_and_one_pc" | "folders_and_other_pc" | "await_folder" | "metered";
+        AdviceId: "lost" | "update" | "repairing" | "copied" | "superseded" | "removed" | "disagree" | "left_out" | "read_only" | "stolen" | "old_secrets" | "access_paused" | "links_to_clean" | "much_damage" | "new_versions" | "new_disk" | "device_overdue" | "disk_overdue" | "cloud_overdue" | "folders_missing" | "folders_overdue" | "folders_trouble" | "folders_coming" | "set_up" | "set_up_or_turn_on" | "turn_on" | "wait_for_device" | "wait_for_disk" | "connect_disk" | "repair" | "same_disk" | "unknown_disk" | "keep_originals" | "resume" | "copying_to_device" | "copying_to_backup" | "set_up_for_folders" | "backing_up_folders" | "folders_and_one_pc" | "folders_and_other_pc" | "await_folder" | "metered";
         /** @description How old a person was. */
         Age: {
             /**
@@ -3502,12 +3529,13 @@ export interface components {
             free_bytes: number;
             /** @description Whether one is there, of any household. */
             has_backup: boolean;
-            /** @description Whether the library is on the same disk. */
+            /** @description Whether the library is on the same physical disk. */
             on_library_disk: boolean;
             /** @description The folder above it. */
             parent?: string | null;
             /** @description Its path. */
             path: string;
+            shared_disk?: null | components["schemas"]["SharedDisk"];
         };
         /** @description A place for the backup. */
         BackupLocation: {
@@ -3662,7 +3690,10 @@ export interface components {
              *     stores them only after `back_up_versions` in `PATCH /api/v1/household`.
              */
             new_versions?: number;
-            /** @description Whether it is a folder on the library's own file system. Its copies then make no photo of this device safe. */
+            /**
+             * @description Whether it is a folder on the library's physical disk, or may be. Its copies then make no photo of this device
+             *     safe.
+             */
             on_library_disk?: boolean;
             /**
              * Format: int64
@@ -3679,6 +3710,7 @@ export interface components {
             rehearsed_at?: string | null;
             /** @description What its cloud does that people should know, although nothing fails. */
             remarks?: components["schemas"]["RemarkBody"][];
+            shared_disk?: null | components["schemas"]["SharedDisk"];
             /**
              * Format: int64
              * @description Number of originals that this device has stored there since it started.
@@ -4080,6 +4112,13 @@ export interface components {
         };
         /** @description A prepared download. */
         DownloadBody: {
+            /** @description If the query matches no photo: the same query with similar names. */
+            did_you_mean?: components["schemas"]["AlternativeBody"][];
+            /**
+             * Format: int64
+             * @description The hidden files in it.
+             */
+            hidden: number;
             /** @description The path of the ZIP. */
             url: string;
         };
@@ -4134,6 +4173,8 @@ export interface components {
         };
         /** @description Result of a bulk edit. */
         EditsDone: {
+            /** @description If the query matches no photo: the same query with similar names, such as the tag `never delete` for `delete`. */
+            did_you_mean?: components["schemas"]["AlternativeBody"][];
             /**
              * Format: int64
              * @description The chain height that includes the edit; this device's height while it is pending.
@@ -4144,6 +4185,8 @@ export interface components {
              * @description Number of changed photos.
              */
             photos: number;
+            /** @description When photos are hidden: the ids of their copies that are still shown, such as smaller ones for an e-mail. */
+            shown_copies?: string[];
             /** @description Whether it is in the chain. */
             state: components["schemas"]["State"];
             /**
@@ -4168,7 +4211,10 @@ export interface components {
             /** @description Whether it is in a block. */
             state: components["schemas"]["State"];
         };
-        /** @description The photos to export, selected by ids or by a query. */
+        /**
+         * @description The photos to export, selected by ids or by a query. A query finds hidden photos only if it has `is:hidden`, or
+         *     if it is empty and the format is not `jpeg`.
+         */
         ExportBody: {
             /** @description Whether the XMP file of a raw file is called `Nikon.xmp`, as Lightroom expects, instead of `Nikon.NEF.xmp`. */
             adobe_names?: boolean;
@@ -4176,12 +4222,15 @@ export interface components {
             album?: string | null;
             /** @description Whether to write these details into the copies of JPEG, PNG and WebP files. Other files get an XMP file. */
             embed?: boolean;
-            /** @description With `{album}`: whether a photo is written into each of its albums. */
-            every_album?: boolean;
+            /**
+             * @description With `{album}`: whether a photo is written into each of its albums. By default it is, unless `album` or the
+             *     query names an album.
+             */
+            every_album?: boolean | null;
             /** @description Photos to leave out even if `query` finds them; cannot be combined with `ids`. */
             except?: string[] | null;
-            /** @description Whether each file gets the time of its photo. */
-            file_times?: boolean;
+            /** @description Whether each written file gets the time of its photo; true by default. */
+            file_times?: boolean | null;
             /** @description The form of the files. By default, edited photos are JPEG and all others their originals. */
             files?: components["schemas"]["FormatBody"];
             /** @description Whether all files that belong to these photos are meant as well, such as the video of a Live Photo. */
@@ -4199,7 +4248,7 @@ export interface components {
             template?: string | null;
             /** @description The target folder, created if missing: an absolute path, or a `file://` URL. */
             to: string;
-            /** @description With `embed`: whether date, place and caption are also corrected or removed in EXIF and IPTC. */
+            /** @description Has no effect: `embed` always corrects or removes the date, place and caption in EXIF and IPTC. */
             update_exif?: boolean;
         };
         /** @description Progress of an export. */
@@ -4213,6 +4262,8 @@ export interface components {
             code?: string | null;
             /** @description The name of the photo that was started last. */
             current?: string | null;
+            /** @description If the query matches no photo: the same query with similar names. */
+            did_you_mean?: components["schemas"]["AlternativeBody"][];
             /**
              * Format: int64
              * @description Of those, edited photos that were written as JPEG instead.
@@ -4242,6 +4293,16 @@ export interface components {
              * @description Photos to export.
              */
             found: number;
+            /**
+             * Format: int64
+             * @description Of those, hidden ones.
+             */
+            hidden?: number;
+            /**
+             * Format: int64
+             * @description Files that the query finds and that are left out, because they are hidden or may contain a hidden photo.
+             */
+            hidden_left_out?: number;
             /** @description Sixteen hex digits. */
             id: string;
             /**
@@ -4620,7 +4681,7 @@ export interface components {
         };
         /** @description The form of exported files. */
         FormatBody: {
-            /** @description With `jpeg`: whether every video gets a new container. Otherwise one with a known position needs `place`. */
+            /** @description Has no effect: with `jpeg`, every video gets a new container. */
             clean_videos?: boolean;
             /** @description `shown` by default. */
             format?: components["schemas"]["FormatName"];
@@ -4662,7 +4723,15 @@ export interface components {
         };
         /** @description Photos that look alike. */
         GroupBody: {
-            /** @description At least two photos, best first: most pixels, largest file, highest rating, earliest capture time. */
+            /**
+             * @description The ids of those that are proposed to stay: the best, each that may be the camera's own file of its picture, and
+             *     each that a person has rated, edited, chosen or restored.
+             */
+            keep: string[];
+            /**
+             * @description At least two photos, best first: the camera's own file, most pixels, largest file, highest rating, earliest
+             *     capture time.
+             */
             photos: components["schemas"]["PhotoCard"][];
         };
         /** @description A page of a group's faces. */
@@ -4847,7 +4916,7 @@ export interface components {
              */
             bucket?: string | null;
             /**
-             * @description Whether files in the bucket are to be encrypted.
+             * @description Whether files in the bucket are to be encrypted. Without it, a new backup is, and an existing one stays as it is.
              * @default null
              */
             bucket_encrypted?: boolean | null;
@@ -5203,8 +5272,8 @@ export interface components {
         };
         /** @description The photo to keep, and those to merge into it. */
         KeepBody: {
-            /** @description Whether all files that belong to these photos are meant as well, such as the video of a Live Photo. */
-            group?: boolean;
+            /** @description `false`: only these files are meant, without those that belong to them, such as the video of a Live Photo. */
+            group?: boolean | null;
             /** @description The photo to keep. */
             keep: string;
             /** @description The photos to move to the trash. */
@@ -5237,7 +5306,7 @@ export interface components {
         /** @description This device's view of the household's chain. */
         LedgerStatus: {
             /**
-             * @description Whether a restore has switched links and tokens off, because the backup had a gap.
+             * @description Whether a restore has switched links and tokens off. `GET /api/v1/backup/paused-access` lists them, and
              *     `POST /api/v1/backup/resume-access` switches them on again.
              */
             access_paused?: boolean;
@@ -5384,6 +5453,8 @@ export interface components {
             standing: string;
             /** @description What the app's status line says, decided from the other fields. */
             summary: components["schemas"]["Summary"];
+            /** @description What a stolen device can still use. Absent if there was no theft, or the key and the password are replaced. */
+            theft?: components["schemas"]["UnfinishedTheft"];
             /** @description The hash of its last block. */
             tip: string;
             /** @description The copying of photos to and from this device. */
@@ -5486,7 +5557,10 @@ export interface components {
             /** @description Where visitors from outside reach a device. Without one, no link can be created. */
             public_address?: string | null;
         };
-        /** @description The photos to list, selected by ids or by a query. */
+        /**
+         * @description The photos to list, selected by ids or by a query. A query finds hidden photos only if it has `is:hidden`, or if
+         *     it is empty and there is no limit.
+         */
         ListBody: {
             /** @description Whether to write `1,5;2` instead of `1.5,2`, as spreadsheets expect in countries with a decimal comma. */
             decimal_comma?: boolean;
@@ -5724,6 +5798,8 @@ export interface components {
         };
         /** @description A photo found by its file name. */
         NamedPhoto: {
+            /** @description Whether it is hidden. */
+            hidden?: boolean;
             /** @description Its id. */
             id: string;
             /** @description Whether it is in the trash. */
@@ -5752,7 +5828,7 @@ export interface components {
             /** @description A search; either this or `ids`. An empty one finds every photo that is not in the trash. */
             query?: string | null;
         };
-        /** @description The photos to download, selected by ids or by a query. */
+        /** @description The photos to download, selected by ids or by a query. Hidden photos are treated as in an export. */
         NewDownload: {
             /** @description Photos to leave out even if `query` finds them; cannot be combined with `ids`. */
             except?: string[] | null;
@@ -5807,7 +5883,7 @@ export interface components {
         };
         /** @description A token to create. */
         NewToken: {
-            /** @description How long it works, such as `90d` or `12h`. Without this, it never expires. */
+            /** @description How long it works, such as `90d` or `12h`. The default is `90d`. With null, it never expires. */
             expires?: string | null;
             /** @description What uses it, in up to 60 characters. */
             name: string;
@@ -5987,6 +6063,28 @@ export interface components {
             /** @description What it is. */
             role: components["schemas"]["FileRole"];
         };
+        /** @description What a restore has switched off. */
+        PausedAccessList: {
+            /** @description The tokens and phones by name, and then the links by album. Expired ones are left out. */
+            paused: components["schemas"]["PausedBody"][];
+        };
+        /** @description A link, token or phone that a restore has switched off. */
+        PausedBody: {
+            /** @description When it was created. */
+            created_at: string;
+            /** @description Its id, hex. */
+            id: string;
+            /** @description What it is. */
+            kind: components["schemas"]["PausedKindBody"];
+            /** @description The name of the token or phone, or of the link's album. */
+            name: string;
+            scope?: null | components["schemas"]["ScopeBody"];
+        };
+        /**
+         * @description What can be switched off.
+         * @enum {string}
+         */
+        PausedKindBody: "link" | "token" | "phone";
         /** @description People in photos. */
         People: {
             /** @description By name. */
@@ -6827,7 +6925,7 @@ export interface components {
              * @description The stable name of the message. Missing if this version does not know the sentence.
              * @enum {string}
              */
-            id?: "query.too_long" | "query.too_deep" | "query.too_many_terms" | "query.closes_nothing" | "query.not_closed" | "query.nothing_between" | "query.nothing_after_or" | "query.nothing_before_or" | "query.lone_minus" | "query.quote_not_closed" | "query.quote_parentheses" | "query.quote_whole" | "query.no_letter" | "query.field_nameless" | "query.field_unknown" | "query.value_missing" | "query.bad_match" | "query.tag_empty_part" | "query.own_field_nameless" | "query.own_field_not_comparable" | "query.bad_has" | "query.bad_is" | "query.bad_like" | "query.out_of_range" | "query.no_number" | "query.no_amount" | "query.no_day" | "query.range_backwards" | "query.bad_near" | "query.bad_in" | "query.south_above_north" | "query.no_latitude" | "query.no_longitude" | "query.no_unit" | "query.no_distance" | "query.no_date" | "file.empty" | "file.changed" | "file.denied" | "file.missing" | "file.unreadable" | "file.is_pipe" | "file.is_socket" | "file.is_device" | "file.is_special" | "file.link_loop" | "file.link_nowhere" | "file.archive_cut" | "file.archive_damaged" | "file.archive_too_large" | "file.archive_too_many" | "file.archive_too_deep" | "file.archive_long_name" | "file.database_too_large" | "file.takeout_part_missing" | "file.database_unreadable" | "file.export_unreadable" | "file.export_too_large" | "file.hidden_unclear" | "file.library_in_browser" | "file.list_columns" | "file.list_without_files" | "file.list_with_several_files" | "file.list_alone" | "file.not_listed" | "file.may_be_deleted" | "file.track_too_large" | "file.track_covers" | "file.track_without_zone" | "file.track_without_times" | "file.collection_missing" | "file.only_in_icloud" | "file.is_preview" | "file.preview_original_missing" | "file.preview_original_denied" | "file.among_previews" | "file.passed_over" | "file.is_sidecar" | "file.deleted_there" | "file.deleted_here" | "file.damaged_since_import" | "file.own_copy" | "file.of_library" | "file.of_backup" | "file.snapshots" | "file.same_folder" | "file.apple_library" | "file.listed_outside" | "file.listed_missing" | "file.shared_album" | "file.temporary" | "file.no_photo" | "file.archive_hides_files" | "file.archive_unfinished" | "file.archive_kept" | "file.archive_has_photos" | "file.archive_inside" | "file.archive_password" | "file.archive_method" | "file.archive_has_library" | "file.archive_code_page" | "file.database_version" | "file.photo_absent" | "file.icloud_placeholder" | "file.placeholder" | "file.online_only" | "file.in_use" | "file.end_missing" | "file.not_as_named" | "file.folder_changed" | "media.unlike_its_name" | "media.unreadable" | "media.exif_damaged" | "media.exif_lost" | "media.xmp_damaged" | "media.xmp_lost" | "media.sidecar_unused" | "media.sidecar_not_kept" | "media.position_unreadable" | "media.takeout_unused" | "media.hidden_in_doubt" | "media.picasa_too_large" | "media.jpeg_cut" | "media.jpeg_damaged" | "media.picture_damaged" | "media.decoder_gave_up" | "media.no_pixels" | "media.too_many_pixels" | "media.too_large" | "media.unknown_type" | "media.heic_without_size" | "media.printing_colours" | "media.raw_without_preview" | "media.file_cut" | "media.motion_cut" | "media.raw_cut" | "media.no_ffmpeg" | "media.ffmpeg_failed" | "media.ffmpeg_slow" | "media.ffmpeg_nothing" | "media.second_decoder" | "media.ffmpeg_damaged" | "media.ffmpeg_tile" | "media.not_drawn" | "query.field_undefined" | "query.no_fields_defined" | "query.field_holds_numbers" | "query.field_holds_days" | "link.shows_one_more" | "link.shows_more" | "library.secrets_lost" | "library.sessions_lost" | "library.token_lost" | "library.folders_in_place_lost" | "library.settings_lost" | "library.file_put_back" | "library.file_lost" | "library.file_failed" | "import.purged" | "import.undrawn" | "import.caption_differs" | "import.title_differs" | "import.rating_differs" | "import.favorite_differs" | "import.date_differs" | "import.place_differs" | "import.field_differs" | "import.details_withheld" | "import.change_held" | "import.returns_hidden" | "import.source_gone" | "import.backup_gone" | "import.undefined_fields" | "import.not_downloaded" | "import.clock_wrong" | "import.has_two_copies" | "import.second_on_device" | "import.second_in_backup" | "import.device_overdue" | "import.backup_overdue" | "import.backup_lacking" | "import.not_in_backup" | "import.same_disk" | "import.empty_unchecked" | "import.denied_unchecked" | "import.unreadable_unchecked" | "import.has_one_copy" | "import.only_in_place" | "import.has_one_copy_besides" | "import.copy_damaged" | "import.not_in_library" | "import.no_files" | "import.in_trash" | "import.replaced" | "import.of_partner" | "import.not_permitted" | "import.not_counted" | "import.not_offered" | "import.about_file" | "backup.device_removed" | "backup.history_left_out" | "backup.originals_lost" | "backup.only_in_earlier" | "backup.loss_on_disk" | "backup.bundle_unused" | "backup.bundle_left_out" | "backup.bundle_damaged" | "backup.bundle_newer" | "backup.bundle_forged" | "backup.bundle_unknown" | "backup.update_here" | "backup.import_again" | "backup.store_again" | "backup.earlier_missing" | "backup.update_there" | "backup.changes_incomplete" | "backup.branch_list_lost" | "backup.unlisted_segment" | "backup.access_paused" | "backup.unrecorded_damaged" | "backup.one_unrecorded" | "backup.unrecorded" | "backup.changes_waiting" | "backup.left_by_removed" | "backup.could_show_more" | "backup.full" | "backup.denied" | "backup.failed" | "backup.system_denies" | "backup.no_code" | "backup.no_reason" | "backup.segment_damaged" | "backup.segment_newer" | "backup.segment_lost" | "backup.other_household" | "backup.segment_unfit" | "backup.segment_gap" | "backup.segment" | "backup.branch_segment" | "backup.block_lost" | "backup.blocks_lost" | "backup.end_lost" | "backup.segment_forged" | "backup.unknown_device" | "export.folder_missing" | "export.not_updated" | "export.is_link" | "export.last_good_copy" | "export.foreign_sidecar" | "device.refuses" | "device.older_version" | "device.newer_version" | "device.other_household" | "device.is_copy" | "device.has_copy" | "device.went_back" | "device.other_block" | "device.not_recovered" | "device.recovered" | "device.both_recovered" | "library.smart_album_about_home" | "phone.bad_address" | "phone.cannot_listen";
+            id?: "query.too_long" | "query.too_deep" | "query.too_many_terms" | "query.closes_nothing" | "query.not_closed" | "query.nothing_between" | "query.nothing_after_or" | "query.nothing_before_or" | "query.lone_minus" | "query.quote_not_closed" | "query.quote_parentheses" | "query.quote_whole" | "query.no_letter" | "query.field_nameless" | "query.field_unknown" | "query.value_missing" | "query.bad_match" | "query.tag_empty_part" | "query.own_field_nameless" | "query.own_field_not_comparable" | "query.bad_has" | "query.bad_is" | "query.bad_like" | "query.out_of_range" | "query.no_number" | "query.no_amount" | "query.no_day" | "query.range_backwards" | "query.bad_near" | "query.bad_in" | "query.south_above_north" | "query.no_latitude" | "query.no_longitude" | "query.no_unit" | "query.no_distance" | "query.no_date" | "file.empty" | "file.changed" | "file.denied" | "file.missing" | "file.unreadable" | "file.is_pipe" | "file.is_socket" | "file.is_device" | "file.is_special" | "file.link_loop" | "file.link_nowhere" | "file.archive_cut" | "file.archive_damaged" | "file.archive_too_large" | "file.archive_too_many" | "file.archive_too_deep" | "file.archive_long_name" | "file.database_too_large" | "file.takeout_part_missing" | "file.database_unreadable" | "file.export_unreadable" | "file.export_too_large" | "file.hidden_unclear" | "file.list_awaited" | "file.library_in_browser" | "file.list_columns" | "file.list_without_files" | "file.list_with_several_files" | "file.list_alone" | "file.not_listed" | "file.may_be_deleted" | "file.track_too_large" | "file.track_covers" | "file.track_without_zone" | "file.track_without_times" | "file.collection_missing" | "file.only_in_icloud" | "file.is_preview" | "file.preview_original_missing" | "file.preview_original_denied" | "file.among_previews" | "file.passed_over" | "file.is_sidecar" | "file.deleted_there" | "file.deleted_here" | "file.damaged_since_import" | "file.own_copy" | "file.of_library" | "file.of_backup" | "file.snapshots" | "file.same_folder" | "file.apple_library" | "file.listed_outside" | "file.listed_missing" | "file.shared_album" | "file.temporary" | "file.no_photo" | "file.archive_hides_files" | "file.archive_unfinished" | "file.archive_kept" | "file.archive_has_photos" | "file.archive_inside" | "file.archive_password" | "file.archive_method" | "file.archive_has_library" | "file.archive_code_page" | "file.database_version" | "file.photo_absent" | "file.icloud_placeholder" | "file.placeholder" | "file.online_only" | "file.in_use" | "file.end_missing" | "file.not_as_named" | "file.folder_changed" | "media.unlike_its_name" | "media.unreadable" | "media.exif_damaged" | "media.exif_lost" | "media.xmp_damaged" | "media.xmp_lost" | "media.sidecar_unused" | "media.sidecar_not_kept" | "media.position_unreadable" | "media.takeout_unused" | "media.hidden_in_doubt" | "media.picasa_too_large" | "media.jpeg_cut" | "media.jpeg_damaged" | "media.picture_damaged" | "media.decoder_gave_up" | "media.no_pixels" | "media.too_many_pixels" | "media.too_large" | "media.unknown_type" | "media.heic_without_size" | "media.printing_colours" | "media.raw_without_preview" | "media.file_cut" | "media.motion_cut" | "media.raw_cut" | "media.no_ffmpeg" | "media.ffmpeg_failed" | "media.ffmpeg_slow" | "media.ffmpeg_nothing" | "media.second_decoder" | "media.ffmpeg_damaged" | "media.ffmpeg_tile" | "media.not_drawn" | "query.field_undefined" | "query.no_fields_defined" | "query.field_holds_numbers" | "query.field_holds_days" | "link.shows_one_more" | "link.shows_more" | "library.secrets_lost" | "library.sessions_lost" | "library.token_lost" | "library.folders_in_place_lost" | "library.settings_lost" | "library.file_put_back" | "library.file_lost" | "library.file_failed" | "import.purged" | "import.undrawn" | "import.caption_differs" | "import.title_differs" | "import.rating_differs" | "import.favorite_differs" | "import.date_differs" | "import.place_differs" | "import.field_differs" | "import.details_withheld" | "import.change_held" | "import.returns_hidden" | "import.source_gone" | "import.backup_gone" | "import.undefined_fields" | "import.not_downloaded" | "import.clock_wrong" | "import.has_two_copies" | "import.second_on_device" | "import.second_in_backup" | "import.device_overdue" | "import.backup_overdue" | "import.backup_lacking" | "import.not_in_backup" | "import.same_disk" | "import.empty_unchecked" | "import.denied_unchecked" | "import.unreadable_unchecked" | "import.has_one_copy" | "import.only_in_place" | "import.has_one_copy_besides" | "import.copy_damaged" | "import.not_in_library" | "import.details_unread" | "import.no_files" | "import.in_trash" | "import.replaced" | "import.of_partner" | "import.not_permitted" | "import.not_counted" | "import.not_offered" | "import.about_file" | "backup.device_removed" | "backup.history_left_out" | "backup.originals_lost" | "backup.only_in_earlier" | "backup.loss_on_disk" | "backup.bundle_unused" | "backup.bundle_left_out" | "backup.bundle_damaged" | "backup.bundle_newer" | "backup.bundle_forged" | "backup.bundle_unknown" | "backup.update_here" | "backup.import_again" | "backup.store_again" | "backup.earlier_missing" | "backup.update_there" | "backup.changes_incomplete" | "backup.branch_list_lost" | "backup.unlisted_segment" | "backup.access_paused" | "backup.unrecorded_damaged" | "backup.one_unrecorded" | "backup.unrecorded" | "backup.changes_waiting" | "backup.left_by_removed" | "backup.could_show_more" | "backup.full" | "backup.denied" | "backup.failed" | "backup.system_denies" | "backup.no_code" | "backup.no_reason" | "backup.segment_damaged" | "backup.segment_newer" | "backup.segment_lost" | "backup.other_household" | "backup.segment_unfit" | "backup.segment_gap" | "backup.segment" | "backup.branch_segment" | "backup.block_lost" | "backup.blocks_lost" | "backup.end_lost" | "backup.segment_forged" | "backup.unknown_device" | "export.folder_missing" | "export.not_updated" | "export.is_link" | "export.last_good_copy" | "export.foreign_sidecar" | "device.refuses" | "device.older_version" | "device.newer_version" | "device.other_household" | "device.is_copy" | "device.has_copy" | "device.went_back" | "device.other_block" | "device.not_recovered" | "device.recovered" | "device.both_recovered" | "library.smart_album_about_home" | "import.remarks_on_hidden" | "phone.bad_address" | "phone.cannot_listen";
             /** @description The values that are messages themselves, by placeholder. `values` has them in English. */
             parts?: {
                 [key: string]: components["schemas"]["SaidBody"];
@@ -6836,7 +6934,7 @@ export interface components {
              * @description The English text, with `{names}` as placeholders for values.
              * @enum {string}
              */
-            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "`match:` takes `forms` or `words`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this archive unpacks to more than {max} times its size, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} files, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} levels of folders, so nothing in it was imported. If you trust it, unpack it and import the folder" | "a name or header in this archive is too long, so nothing in it was imported. If you trust it, unpack it and import the folder" | "reading this database takes too much time or memory, so albums, tags and people from it are missing: export the photos from its program with sidecars" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "not all details in this file of an export could be used ({error}): download the export again, and import it unchanged" | "this file of an export has too many details for the memory, so some albums, captions, favourites and dates are missing. If the export has several parts, import fewer at a time" | "it was hidden, because iCloud's lists leave open whether it is one of the hidden photos. Open the page Hidden, and decide whether others may see it" | "it was hidden, because a browser cannot tell which photos of Apple Photos are hidden. Open the page Hidden, and decide whether others may see it. To get albums and names, import the library in the app on a PC" | "the columns of this list are not those that Apple writes, such as imgName and hidden. Download the export again, and import it unchanged" | "rows of this list have no file among those imported ({count}): {names}. If the export has further parts, import all together" | "names in this list fit several photos ({count}): {names}. Look whether the album has the right ones" | "this list of iCloud says which photos are hidden, but it came without them, so they may be shown: import its whole folder" | "iCloud's lists do not have its name, so it has no date or favourite from there" | "it may be one that was deleted in iCloud, because several photos have its name. Look whether you want it" | "this track has more than {max} MB, so it is kept but gives no photo a place: split it into shorter ones, and import these" | "the track {name} covers {first} to {last} (UTC). Tidy up proposes places for the photos of that time" | "this track covers {first} to {last}, but does not name its time zone. It counts as UTC unless local time fits your photos better: check the places that Tidy up proposes" | "this track has no points with times, so it is kept but gives no photo a place: export the recorded activity, not the planned route" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "it is only a small preview that another program has made: import the photo itself. If the preview is all that is left, copy it to another folder and import the copy" | "Photos handed over only a small preview, and the original is not in its library: it may be only in iCloud, or on another disk. In Photos, choose File, Export, Export Unmodified Original, and import that folder" | "Photos handed over only a small preview, and macOS does not let Kinfolio read the original. In Photos, choose File, Export, Export Unmodified Original, and import that folder" | "another program keeps its small previews in {name}" | "a system or another program keeps {name} for itself. If you want it, import it by itself" | "it only accompanies a photo or video, and is not kept as a file" | "it is in the trash of the program that it comes from" | "its photo was deleted for good. Import the file by hand to bring it back" | "it is damaged, and Kinfolio has imported the good file from this place before: the page Household or `kinfolio damaged` gets that back" | "Kinfolio keeps its own copies here: do not delete it" | "it belongs to a library of Kinfolio, of which only the originals are imported" | "it belongs to an encrypted backup of Kinfolio, which cannot be imported. To get its photos, restore the backup with its recovery key" | "this folder holds snapshots of the disk, and was not opened" | "another path leads to the same folder, which is read only once" | "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not" | "the database lists it, but it is outside of what you chose: import its folder too" | "the database lists it, but it is not there: connect its disk, and import its folder" | "it is only in a shared album: add it to the library in Photos, then import again" | "its name is that of a hidden or unfinished file" | "it is neither a photo nor a video. If you want it, import it by hand" | "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program" | "the download of this archive is not finished: wait for it, or download it again" | "this archive is kept as one file. To see its photos, unpack it and import the folder" | "this archive holds {count} photos or videos, and is kept as one file. To see them, drop it on the app, or import it with --unpack" | "this archive is inside another archive, and is kept as one file. To see its photos, unpack the outer one and import the folder" | "this archive has a password, so its photos cannot be shown: unpack it with another program, and import the folder" | "this archive is compressed in a way that Kinfolio cannot read: unpack it with another program, and import the folder" | "this archive holds the library of another program, and is kept as one file. Unpack it and import the folder, so that its albums come along and its trash does not" | "its name may be wrong, because the archive does not say which character set (code page) its names have. The file itself is complete" | "this database cannot be read, so albums, tags and people from it are missing. It may be from a version of its program that Kinfolio does not know: update Kinfolio, or export the photos from there with sidecars" | "the photo that it describes has not arrived. If the Takeout has another part, import that too" | "it only stands for a file in iCloud: download that file, then try again" | "it only stands for a file on the server of a sync program, such as Nextcloud: download that file, then try again" | "it is only in OneDrive or iCloud, and was not downloaded" | "another program has it open: close that program, then try again" | "its end is missing. It is imported when it is complete, or after a day as it is" | "it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand" | "files were added to this folder or taken out while it was being read: try again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the position in {name} was not used, because its coordinates are not numbers: set the position on the map" | "the Takeout file {name} was not used: {error}" | "it was hidden, because the file that says whether it is hidden is too large or cannot be read. Open the page Hidden, and decide whether others may see it" | "Picasa's file in this folder has too many details for the memory, so its albums, people and captions are missing" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "only ffmpeg could read it, so it may be damaged: look at the photo" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "everybody with a link to “{albums}” will see one more photo" | "everybody with a link to “{albums}” will see {count} more photos" | "the file {name} of this PC was lost or damaged, so no password works here and hidden photos stay locked. Turn on another PC of the household, or set or remove the password in the settings" | "the file {name} of this PC was lost or damaged, so all browsers were signed out. Sign in again" | "the file {name} of this PC was lost or damaged, so it has a new token, and all browsers were signed out. Give the new token to the programs that used the old one" | "the file {name} of this PC was lost or damaged, so it may not find photos that were left in place. Import their folders again" | "the file {name} of this PC is empty, so its limits and addresses are the usual ones. If you had changed them, enter them again" | "the file {name} of this PC was lost or damaged, and was put back from its copy. If that happens again, have the disk checked" | "the file {name} of this PC was lost or damaged, and so was its copy. Look whether your devices, watched and updated folders and backup are as you left them" | "cannot use {path}: {error}" | "its original was being purged: import it again" | "it has no preview yet, because its file could not be read again: connect its disk, or import it again" | "its caption stays as it is here; the file says: {told}" | "its title was not changed; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "its details stay as they are here, because a link would show the photo with the new ones: set them in Kinfolio if you want that" | "a part of its change is held, because a link would show more: apply or discard it under Held changes" | "it was deleted before, and came back hidden because a link would show it: show it again on the page Hidden if visitors may see it" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost" | "it has a second copy" | "its second copy is on {device}, which was last seen on {day}" | "its second copy is in the backup, which was last seen on {day}" | "a copy is on {device}, which was not seen since {day}: start Kinfolio there, and check again" | "a copy is in the backup, which was not seen since {day}: connect it, and check again" | "the backup is not on the disk or in the cloud that is in its place: connect the right disk, or start a new backup there" | "its copy in the backup is missing or damaged: leave Kinfolio running until it is stored again, and check again" | "its copy in the backup may be on the same disk as the other one: put the backup on another disk" | "it is empty (0 bytes): if it should be a photo, get it again from its camera or cloud and import it. Otherwise delete it, and check again" | "your account may not read it: change its access rights, and check again" | "it cannot be read ({error}): connect its disk again or try another card reader, and check again" | "the household has only one copy: connect the backup or start another PC" | "it was left in its folder, and the household has no copy: set up a backup, or import it as a copy" | "it was left in its folder, and the household has only one copy besides: import it as a copy before you delete it" | "its copy in the library is missing or damaged: import it again" | "it is not in the library: import it" | "this folder has no files: connect its disk, or check without it" | "its photo is in the trash" | "it was tidied up as a copy, and the better photo is safe" | "it belongs to another account: import it with the key of that account" | "some details are missing, because the key lacks the permission {permission}: add it, and import again" | "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics" | "photos in the trash and in the locked folder of Immich are not copied" | "{path}: {reason}" | "this device was removed, so it no longer uses the household's backup" | "a restore from this backup would leave out this device's photos and changes, because another PC has replaced the recovery key or removed this device. So the backup is no copy of them. Join that PC again, or choose another backup here" | "{count} originals that the household had stored are missing in the backup {bucket}, for example {first}. Make sure that no person and no lifecycle rule deletes anything there. If you have another copy of them, import it" | "the earlier backup {earlier} has the only copy of {count} of your originals, and they cannot be read there: connect it, so that they are copied to {bucket}" | "{loss}. If you replaced the backup with an older copy, its originals are checked as well and stored again if they are missing. Leave the disk connected until nothing is waiting any more" | "a file with changes from {name} in the backup {bucket} is not used, because {why}" | "a file with changes from {name} in the backup was left out, because {why}" | "it is damaged" | "a later version of Kinfolio wrote it" | "no device of this household signed it" | "it builds on changes of the household that this device does not have" | "{why}: update Kinfolio on this device" | "{why}: that device is removed, so import its last photos again from where they came" | "{why}: switch that device on with the backup connected, so that it stores them again" | "earlier changes are missing there: switch that device on with the backup connected" | "{name} runs an older version of Kinfolio: update it there" | "some changes from {name} build on earlier ones that the backup lacks, so photos or edits may be missing" | "the file {file} of the backup, which lists a branch of the ledger, is missing or damaged" | "the backup has a part of the ledger to which no other file leads" | "links and tokens are off, because what is missing may have hidden a photo or revoked one of them: hide again what must be hidden, then switch them on in the app or with `kinfolio resume-access`" | "the original {id} has no record, and is damaged in the backup" | "1 original has no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden" | "{count} originals have no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden" | "{what}: start Kinfolio, and accept or dismiss them" | "the removed device {name} has left photos or changes in the backup" | "changes from {name} could unhide photos or make a link show more" | "the backup {bucket} is full: free some space there, or raise its quota" | "the backup {bucket} does not permit this ({detail}): allow these credentials to read, write and list there" | "the backup {bucket} failed ({detail}): try again later" | "the system denies access" | "no error code" | "no reason was given" | "segment {number} of the ledger in the backup {bucket} is damaged: a device that has its blocks writes it again while Kinfolio runs there" | "the ledger in the backup {bucket} needs a newer version of Kinfolio (segment {number}: {reason}): update Kinfolio on this device; nothing was changed" | "a part of the household's ledger is missing in the backup {bucket}: it was reset to an older state, or something in it was deleted. This device writes the missing part again. Make sure that no person and no lifecycle rule deletes anything there" | "the backup {bucket} holds the ledger of another household (segment {number}): use another address, or an empty folder in this one" | "segment {number} of the ledger in the backup {bucket} was rejected: {reason}; either it was modified or there are two histories: keep the backup and this device's folder as they are, and compare with the household's other devices (`kinfolio verify`, `kinfolio devices`)" | "a part of the ledger in the backup {bucket} is missing or was replaced (segment {number} begins at block {found}, not {expected}): if the backup keeps older versions of its files, restore them" | "segment {number} of the ledger in the backup" | "segment {number} of branch {branch} of the ledger in the backup" | "{segment} is missing or damaged, so the changes in block {first} are left out" | "{segment} is missing or damaged, so the changes in blocks {first} to {last} are left out" | "{segment} is missing or damaged, so its changes from block {first} on are left out" | "{segment} has changes from block {first} on that no known device of this household signed, so they are left out" | "an unknown device" | "{path} is not there, or is not the folder that was chosen: connect its disk, or choose it again" | "{path} was left as it is, because it is not kept up to date: check the path" | "{path} was left as it is, because it is a link: replace it with a folder" | "{path} was left as it is, because the library's copy is damaged: import this one" | "{path} was left as it is, because somebody else wrote or changed it, so it lacks the photo's details: delete it to get a new one" | "it refuses this device: {why}" | "the other device runs an older version of Kinfolio (protocol {there} there, {here} here): update Kinfolio there" | "the other device runs a newer version of Kinfolio (protocol {there} there, {here} here): update Kinfolio on this device" | "it belongs to household {id}" | "its library is a copy of this one. Stop one of the two, and invite that PC as a new device" | "a copy of its library runs elsewhere. Stop one of the two, and invite that PC as a new device" | "its library is older than before: it was restored from a backup, or is a copy. It catches up before it votes again. If the original library is still in use, stop one of the two" | "its block {height} is {hash}, which differs from the block of this device" | "it did not join the recovery after block {fork}, and continues with the devices that were considered lost. To make it join, run this command on it: kinfolio devices follow {device}" | "it was recovered after block {fork} and continues without the devices that still use the earlier ledger. To join it, run: kinfolio devices follow {device}" | "it was recovered after block {fork}, and so was this device, so there are two ledgers. Choose one, and run this command on the other device: kinfolio devices follow {device}" | "a smart album cannot ask for trips or home, because Kinfolio learns from your photos where you live, and that can change: name a place or a time instead" | "{variable} is not valid: write it like {example}" | "cannot listen on {address} ({error}): close the program that uses it, or set {variable}";
+            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "`match:` takes `forms` or `words`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this archive unpacks to more than {max} times its size, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} files, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} levels of folders, so nothing in it was imported. If you trust it, unpack it and import the folder" | "a name or header in this archive is too long, so nothing in it was imported. If you trust it, unpack it and import the folder" | "reading this database takes too much time or memory, so albums, tags and people from it are missing: export the photos from its program with sidecars" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "not all details in this file of an export could be used ({error}): download the export again, and import it unchanged" | "this file of an export has too many details for the memory, so some albums, captions, favourites and dates are missing. If the export has several parts, import fewer at a time" | "it was hidden, because iCloud's lists leave open whether it is one of the hidden photos. Open the page Hidden, and decide whether others may see it" | "it was hidden, because the file of its export that says whether it is hidden has not arrived. Import all parts of the export, or open the page Hidden and decide whether others may see it" | "it was hidden, because a browser cannot tell which photos of Apple Photos are hidden. Open the page Hidden, and decide whether others may see it. To get albums and names, import the library in the app on a PC" | "the columns of this list are not those that Apple writes, such as imgName and hidden. Download the export again, and import it unchanged" | "rows of this list have no file among those imported ({count}): {names}. If the export has further parts, import all together" | "names in this list fit several photos ({count}): {names}. Look whether the album has the right ones" | "this list of iCloud says which photos are hidden, but it came without them, so they may be shown: import its whole folder" | "iCloud's lists do not have its name, so it has no date or favourite from there" | "it may be one that was deleted in iCloud, because several photos have its name. Look whether you want it" | "this track has more than {max} MB, so it is kept but gives no photo a place: split it into shorter ones, and import these" | "the track {name} covers {first} to {last} (UTC). Tidy up proposes places for the photos of that time" | "this track covers {first} to {last}, but does not name its time zone. It counts as UTC unless local time fits your photos better: check the places that Tidy up proposes" | "this track has no points with times, so it is kept but gives no photo a place: export the recorded activity, not the planned route" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "it is only a small preview that another program has made: import the photo itself. If the preview is all that is left, copy it to another folder and import the copy" | "Photos handed over only a small preview, and the original is not in its library: it may be only in iCloud, or on another disk. In Photos, choose File, Export, Export Unmodified Original, and import that folder" | "Photos handed over only a small preview, and macOS does not let Kinfolio read the original. In Photos, choose File, Export, Export Unmodified Original, and import that folder" | "another program keeps its small previews in {name}" | "a system or another program keeps {name} for itself. If you want it, import it by itself" | "it only accompanies a photo or video, and is not kept as a file" | "it is in the trash of the program that it comes from" | "its photo was deleted for good. Import the file by hand to bring it back" | "it is damaged, and Kinfolio has imported the good file from this place before: the page Household or `kinfolio damaged` gets that back" | "Kinfolio keeps its own copies here: do not delete it" | "it belongs to a library of Kinfolio, of which only the originals are imported" | "it belongs to an encrypted backup of Kinfolio, which cannot be imported. To get its photos, restore the backup with its recovery key" | "this folder holds snapshots of the disk, and was not opened" | "another path leads to the same folder, which is read only once" | "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not" | "the database lists it, but it is outside of what you chose: import its folder too" | "the database lists it, but it is not there: connect its disk, and import its folder" | "it is only in a shared album: add it to the library in Photos, then import again" | "its name is that of a hidden or unfinished file" | "it is neither a photo nor a video. If you want it, import it by hand" | "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program" | "the download of this archive is not finished: wait for it, or download it again" | "this archive is kept as one file. To see its photos, unpack it and import the folder" | "this archive holds {count} photos or videos, and is kept as one file. To see them, drop it on the app, or import it with --unpack" | "this archive is inside another archive, and is kept as one file. To see its photos, unpack the outer one and import the folder" | "this archive has a password, so its photos cannot be shown: unpack it with another program, and import the folder" | "this archive is compressed in a way that Kinfolio cannot read: unpack it with another program, and import the folder" | "this archive holds the library of another program, and is kept as one file. Unpack it and import the folder, so that its albums come along and its trash does not" | "its name may be wrong, because the archive does not say which character set (code page) its names have. The file itself is complete" | "this database cannot be read, so albums, tags and people from it are missing. It may be from a version of its program that Kinfolio does not know: update Kinfolio, or export the photos from there with sidecars" | "the photo that it describes has not arrived. If the Takeout has another part, import that too" | "it only stands for a file in iCloud: download that file, then try again" | "it only stands for a file on the server of a sync program, such as Nextcloud: download that file, then try again" | "it is only in OneDrive or iCloud, and was not downloaded" | "another program has it open: close that program, then try again" | "its end is missing. It is imported when it is complete, or after a day as it is" | "it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand" | "files were added to this folder or taken out while it was being read: try again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the position in {name} was not used, because its coordinates are not numbers: set the position on the map" | "the Takeout file {name} was not used: {error}" | "it was hidden, because the file that says whether it is hidden is too large or cannot be read. Open the page Hidden, and decide whether others may see it" | "Picasa's file in this folder has too many details for the memory, so its albums, people and captions are missing" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "only ffmpeg could read it, so it may be damaged: look at the photo" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "everybody with a link to “{albums}” will see one more photo" | "everybody with a link to “{albums}” will see {count} more photos" | "the file {name} of this PC was lost or damaged, so no password works here and hidden photos stay locked. Turn on another PC of the household, or set or remove the password in the settings" | "the file {name} of this PC was lost or damaged, so all browsers were signed out. Sign in again" | "the file {name} of this PC was lost or damaged, so it has a new token, and all browsers were signed out. Give the new token to the programs that used the old one" | "the file {name} of this PC was lost or damaged, so it may not find photos that were left in place. Import their folders again" | "the file {name} of this PC is empty, so its limits and addresses are the usual ones. If you had changed them, enter them again" | "the file {name} of this PC was lost or damaged, and was put back from its copy. If that happens again, have the disk checked" | "the file {name} of this PC was lost or damaged, and so was its copy. Look whether your devices, watched and updated folders and backup are as you left them" | "cannot use {path}: {error}" | "its original was being purged: import it again" | "it has no preview yet, because its file could not be read again: connect its disk, or import it again" | "its caption stays as it is here; the file says: {told}" | "its title was not changed; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "its details stay as they are here, because a link would show the photo with the new ones: set them in Kinfolio if you want that" | "a part of its change is held, because a link would show more: apply or discard it under Held changes" | "it was deleted before, and came back hidden because a link would show it: show it again on the page Hidden if visitors may see it" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost" | "it has a second copy" | "its second copy is on {device}, which was last seen on {day}" | "its second copy is in the backup, which was last seen on {day}" | "a copy is on {device}, which was not seen since {day}: start Kinfolio there, and check again" | "a copy is in the backup, which was not seen since {day}: connect it, and check again" | "the backup is not on the disk or in the cloud that is in its place: connect the right disk, or start a new backup there" | "its copy in the backup is missing or damaged: leave Kinfolio running until it is stored again, and check again" | "its copy in the backup may be on the same disk as the other one: put the backup on another disk" | "it is empty (0 bytes): if it should be a photo, get it again from its camera or cloud and import it. Otherwise delete it, and check again" | "your account may not read it: change its access rights, and check again" | "it cannot be read ({error}): connect its disk again or try another card reader, and check again" | "the household has only one copy: connect the backup or start another PC" | "it was left in its folder, and the household has no copy: set up a backup, or import it as a copy" | "it was left in its folder, and the household has only one copy besides: import it as a copy before you delete it" | "its copy in the library is missing or damaged: import it again" | "it is not in the library: import it" | "a sidecar or another program's database has details about it that are not in the library: import it again, together with these" | "this folder has no files: connect its disk, or check without it" | "its photo is in the trash" | "it was tidied up as a copy, and the better photo is safe" | "it belongs to another account: import it with the key of that account" | "some details are missing, because the key lacks the permission {permission}: add it, and import again" | "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics" | "photos in the trash and in the locked folder of Immich are not copied" | "{path}: {reason}" | "this device was removed, so it no longer uses the household's backup" | "a restore from this backup would leave out this device's photos and changes, because another PC has replaced the recovery key or removed this device. So the backup is no copy of them. Join that PC again, or choose another backup here" | "{count} originals that the household had stored are missing in the backup {bucket}, for example {first}. Make sure that no person and no lifecycle rule deletes anything there. If you have another copy of them, import it" | "the earlier backup {earlier} has the only copy of {count} of your originals, and they cannot be read there: connect it, so that they are copied to {bucket}" | "{loss}. If you replaced the backup with an older copy, its originals are checked as well and stored again if they are missing. Leave the disk connected until nothing is waiting any more" | "a file with changes from {name} in the backup {bucket} is not used, because {why}" | "a file with changes from {name} in the backup was left out, because {why}" | "it is damaged" | "a later version of Kinfolio wrote it" | "no device of this household signed it" | "it builds on changes of the household that this device does not have" | "{why}: update Kinfolio on this device" | "{why}: that device is removed, so import its last photos again from where they came" | "{why}: switch that device on with the backup connected, so that it stores them again" | "earlier changes are missing there: switch that device on with the backup connected" | "{name} runs an older version of Kinfolio: update it there" | "some changes from {name} build on earlier ones that the backup lacks, so photos or edits may be missing" | "the file {file} of the backup, which lists a branch of the ledger, is missing or damaged" | "the backup has a part of the ledger to which no other file leads" | "links and tokens are off, because what is missing may have hidden a photo or revoked one of them: hide again what must be hidden, then switch them on in the app or with `kinfolio resume-access`" | "the original {id} has no record, and is damaged in the backup" | "1 original has no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden" | "{count} originals have no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden" | "{what}: start Kinfolio, and accept or dismiss them" | "the removed device {name} has left photos or changes in the backup" | "changes from {name} could unhide photos or make a link show more" | "the backup {bucket} is full: free some space there, or raise its quota" | "the backup {bucket} does not permit this ({detail}): allow these credentials to read, write and list there" | "the backup {bucket} failed ({detail}): try again later" | "the system denies access" | "no error code" | "no reason was given" | "segment {number} of the ledger in the backup {bucket} is damaged: a device that has its blocks writes it again while Kinfolio runs there" | "the ledger in the backup {bucket} needs a newer version of Kinfolio (segment {number}: {reason}): update Kinfolio on this device; nothing was changed" | "a part of the household's ledger is missing in the backup {bucket}: it was reset to an older state, or something in it was deleted. This device writes the missing part again. Make sure that no person and no lifecycle rule deletes anything there" | "the backup {bucket} holds the ledger of another household (segment {number}): use another address, or an empty folder in this one" | "segment {number} of the ledger in the backup {bucket} was rejected: {reason}; either it was modified or there are two histories: keep the backup and this device's folder as they are, and compare with the household's other devices (`kinfolio verify`, `kinfolio devices`)" | "a part of the ledger in the backup {bucket} is missing or was replaced (segment {number} begins at block {found}, not {expected}): if the backup keeps older versions of its files, restore them" | "segment {number} of the ledger in the backup" | "segment {number} of branch {branch} of the ledger in the backup" | "{segment} is missing or damaged, so the changes in block {first} are left out" | "{segment} is missing or damaged, so the changes in blocks {first} to {last} are left out" | "{segment} is missing or damaged, so its changes from block {first} on are left out" | "{segment} has changes from block {first} on that no known device of this household signed, so they are left out" | "an unknown device" | "{path} is not there, or is not the folder that was chosen: connect its disk, or choose it again" | "{path} was left as it is, because it is not kept up to date: check the path" | "{path} was left as it is, because it is a link: replace it with a folder" | "{path} was left as it is, because the library's copy is damaged: import this one" | "{path} was left as it is, because somebody else wrote or changed it, so it lacks the photo's details: delete it to get a new one" | "it refuses this device: {why}" | "the other device runs an older version of Kinfolio (protocol {there} there, {here} here): update Kinfolio there" | "the other device runs a newer version of Kinfolio (protocol {there} there, {here} here): update Kinfolio on this device" | "it belongs to household {id}" | "its library is a copy of this one. Stop one of the two, and invite that PC as a new device" | "a copy of its library runs elsewhere. Stop one of the two, and invite that PC as a new device" | "its library is older than before: it was restored from a backup, or is a copy. It catches up before it votes again. If the original library is still in use, stop one of the two" | "its block {height} is {hash}, which differs from the block of this device" | "it did not join the recovery after block {fork}, and continues with the devices that were considered lost. To make it join, run this command on it: kinfolio devices follow {device}" | "it was recovered after block {fork} and continues without the devices that still use the earlier ledger. To join it, run: kinfolio devices follow {device}" | "it was recovered after block {fork}, and so was this device, so there are two ledgers. Choose one, and run this command on the other device: kinfolio devices follow {device}" | "a smart album cannot ask for trips or home, because Kinfolio learns from your photos where you live, and that can change: name a place or a time instead" | "some warnings are about hidden photos, so they are not listed here: these photos are on the page Hidden" | "{variable} is not valid: write it like {example}" | "cannot listen on {address} ({error}): close the program that uses it, or set {variable}";
             /** @description The values by placeholder. */
             values: {
                 [key: string]: string;
@@ -6890,7 +6988,10 @@ export interface components {
             archived?: number | null;
             /** @description What its other words describe. Only then can `guesses=true` find photos. */
             descriptions?: string[];
-            /** @description Near misses of words that are exactly a person, a tag, an album or a country. */
+            /**
+             * @description Near misses of words that are exactly a person, a tag, an album or a country. With `forms=false` and no match:
+             *     the same query with similar names.
+             */
             did_you_mean?: components["schemas"]["AlternativeBody"][];
             facets?: null | components["schemas"]["FacetsBody"];
             /**
@@ -6973,7 +7074,7 @@ export interface components {
          * @description Identifies a sentence of the status line.
          * @enum {string}
          */
-        SentenceId: "empty" | "counting" | "safe" | "backed_up" | "in_folders" | "in_backup" | "not_safe" | "unsure" | "lost" | "only_here" | "only_on" | "one_copy" | "only_in_folders" | "all_only_in_folders" | "all_photos" | "photos" | "files" | "other_files" | "saving" | "changes_wait" | "changes_wait_for_all" | "catching_up" | "indexing" | "downloading" | "paused" | "restored" | "read_only" | "update" | "repairing" | "copied" | "superseded" | "removed" | "disagree" | "left_out" | "damage" | "file_lost" | "access_paused" | "links_to_clean" | "decide" | "deleted" | "new_versions" | "new_disk" | "backing_up" | "checking_backup" | "check_backup" | "disk_away" | "disk_away_behind" | "connect_disk" | "connect_other_disk" | "turn_on" | "folders_missing" | "folders_overdue" | "folders_trouble" | "folders_coming" | "folders_away" | "metered" | "keeping_awake";
+        SentenceId: "empty" | "counting" | "safe" | "backed_up" | "in_folders" | "in_backup" | "not_safe" | "unsure" | "lost" | "only_here" | "only_on" | "one_copy" | "only_in_folders" | "all_only_in_folders" | "all_photos" | "photos" | "files" | "other_files" | "saving" | "changes_wait" | "changes_wait_for_all" | "catching_up" | "indexing" | "downloading" | "paused" | "restored" | "read_only" | "update" | "repairing" | "copied" | "superseded" | "removed" | "disagree" | "left_out" | "damage" | "file_lost" | "stolen" | "old_key" | "old_password" | "old_key_and_password" | "access_paused" | "links_to_clean" | "decide" | "deleted" | "new_versions" | "new_disk" | "backing_up" | "checking_backup" | "check_backup" | "disk_away" | "disk_away_behind" | "connect_disk" | "connect_other_disk" | "turn_on" | "folders_missing" | "folders_overdue" | "folders_trouble" | "folders_coming" | "folders_away" | "metered" | "keeping_awake";
         /** @description The credentials for signing in. If a person typed one text, it can be given as both `token` and `password`. */
         SessionBody: {
             /** @description A sign-in code. */
@@ -7021,6 +7122,11 @@ export interface components {
             /** @description The value as text; `null` if the setting was removed. */
             value?: string | null;
         };
+        /**
+         * @description What a backup's folder shares its physical disk with. It is then no second copy of those photos.
+         * @enum {string}
+         */
+        SharedDisk: "library" | "folders" | "unknown";
         /** @description A page of a shared album. */
         SharedPage: {
             /** @description The value of `from` for the next page, if there is one. */
@@ -7304,7 +7410,10 @@ export interface components {
             last_day?: string | null;
             /** @description With a single proposal for an album: the name for that, in place of its title. */
             name?: string | null;
-            /** @description The ids of proposals, or the card's `version`. Without it, whatever the card has now. */
+            /**
+             * @description The ids of proposals, or the card's `version`. Without it, whatever the card has now. Accepting a whole card
+             *     leaves out proposals with the reason `busy_day`, unless it has no others.
+             */
             proposals?: string[] | null;
         };
         /** @description The proposals of one kind. */
@@ -7528,6 +7637,15 @@ export interface components {
          * @enum {string}
          */
         UndoneWhat: "added" | "changed" | "label";
+        /** @description What a stolen device can still use. */
+        UnfinishedTheft: {
+            /** @description Whether the recovery key has to be replaced. */
+            needs_key: boolean;
+            /** @description Whether the password has to be replaced. */
+            needs_password: boolean;
+            /** @description The stolen device's name, while its removal waits. Null afterwards. */
+            removing?: string | null;
+        };
         /** @description What unlocks the hidden photos. */
         UnlockBody: {
             /** @description The household's password, if it has one. */
@@ -8033,6 +8151,9 @@ export type OwnSafety = components['schemas']['OwnSafety'];
 export type OwnUpload = components['schemas']['OwnUpload'];
 export type OwnUploads = components['schemas']['OwnUploads'];
 export type PartBody = components['schemas']['PartBody'];
+export type PausedAccessList = components['schemas']['PausedAccessList'];
+export type PausedBody = components['schemas']['PausedBody'];
+export type PausedKindBody = components['schemas']['PausedKindBody'];
 export type People = components['schemas']['People'];
 export type PhoneAddress = components['schemas']['PhoneAddress'];
 export type PhoneBody = components['schemas']['PhoneBody'];
@@ -8109,6 +8230,7 @@ export type SessionState = components['schemas']['SessionState'];
 export type SettingChoice = components['schemas']['SettingChoice'];
 export type SettingConflictBody = components['schemas']['SettingConflictBody'];
 export type SettingValue = components['schemas']['SettingValue'];
+export type SharedDisk = components['schemas']['SharedDisk'];
 export type SharedPage = components['schemas']['SharedPage'];
 export type SharedPhoto = components['schemas']['SharedPhoto'];
 export type ShiftBody = components['schemas']['ShiftBody'];
@@ -8151,6 +8273,7 @@ export type TvStatus = components['schemas']['TvStatus'];
 export type UndoDone = components['schemas']['UndoDone'];
 export type UndoForeseen = components['schemas']['UndoForeseen'];
 export type UndoneWhat = components['schemas']['UndoneWhat'];
+export type UnfinishedTheft = components['schemas']['UnfinishedTheft'];
 export type UnlockBody = components['schemas']['UnlockBody'];
 export type UpdatedFolder = components['schemas']['UpdatedFolder'];
 export type UpdatedFolders = components['schemas']['UpdatedFolders'];
@@ -8550,9 +8673,9 @@ export interface operations {
                 skip?: number;
                 /** @description Groups per page, 1 to 500; 50 by default. */
                 limit?: number;
-                /** @description `true`: files that belong together count as one, so that a RAW file and its JPEG are no group. */
+                /** @description `false`: each file counts by itself, so that a RAW file and its JPEG can be a group. */
                 group?: boolean;
-                /** @description `false`: archived photos take no part. */
+                /** @description `true`: archived photos take part. */
                 archived?: boolean;
             };
             header?: never;
@@ -8730,6 +8853,31 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    paused_access: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PausedAccessList"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
     prepare_backup: {
         parameters: {
             query?: never;
@@ -8799,7 +8947,10 @@ export interface operations {
     };
     resume_access: {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description The ids to revoke instead, separated by commas */
+                except?: string;
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -12698,7 +12849,7 @@ export interface operations {
                 place?: boolean;
                 /** @description With `jpeg`: whether the copies have the names of people. */
                 people?: boolean;
-                /** @description With `jpeg`: whether every video gets a new container. Otherwise one with a known position needs `place`. */
+                /** @description Has no effect: with `jpeg`, every video gets a new container. */
                 clean_videos?: boolean;
             };
             header?: never;
@@ -13798,8 +13949,8 @@ export interface operations {
                  */
                 group?: boolean;
                 /**
-                 * @description `false`: plurals, parts of compound words and sentences count only if the query has `match:forms`, as in
-                 *     stored searches and in queries that edit, export or delete.
+                 * @description `false`: the query means what it means in an edit, an export, a purge or a smart album. Names must match as a
+                 *     whole and as they were typed, and typos and suggested people do not count.
                  */
                 forms?: boolean;
                 /**
@@ -14662,7 +14813,7 @@ export interface operations {
                 limit?: number;
                 /** @description Most photos of each proposal; 6 by default. */
                 photos?: number;
-                /** @description `true`: the card `stacks` is listed with the others. */
+                /** @description `false`: the card `stacks`, which takes longest, is left out. */
                 stacks?: boolean;
             };
             header?: never;
