@@ -196,7 +196,7 @@ fn an_unknown_file_name_changes_no_photo() {
     assert_eq!(names(&home, "is:trashed"), [""; 0]);
     // A person who means the words says so.
     let edited = home.json(["edit", "Canon.jpg", "--yes", "--rating", "3"]);
-    assert_eq!(edited["photos"], PHOTOS);
+    assert_eq!(edited["photos"], PHOTOS - 1, "all but beach.jpg");
     let none = home.json(["edit", "nowhere.jpg", "--rating", "3"]);
     assert_eq!(none["photos"], 0);
 }

@@ -1,5 +1,5 @@
 //! Compares texts as they were typed, apart from letter case and Unicode normalisation. [`crate::fold`] also drops
-//! accents and vowel signs, which helps a search but would make one person of दादा (grandfather) and दादी (grandmother).
+//! accents and vowel signs, which helps a search but would make one person of दादा and दादी, the grandparents.
 //!
 //! The index has the folded words. For the few words that folding changes, it also has [`terms`] that tell how they
 //! were typed.

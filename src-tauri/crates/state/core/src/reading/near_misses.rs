@@ -93,7 +93,7 @@ async fn similar(
         };
         let mut similar: Vec<(Option<String>, String)> = Vec::new();
         for field in fields {
-            let names = match field.as_str() {
+            let mut names = match field.as_str() {
                 "tag" => labels(view, LabelKind::Tags, &typed.text)?,
                 "album" => labels(view, LabelKind::Albums, &typed.text)?,
                 "person" => labels(view, LabelKind::People, &typed.text)?,
@@ -103,11 +103,10 @@ async fn similar(
                     let areas = places.iter().flat_map(|(place, _)| place.split(", "));
                     areas.map(str::to_owned).collect()
                 }
-                _ => {
-                    let photos = found.photos.iter();
-                    photos.flat_map(|photo| values(photo, &field)).collect()
-                }
+                _ => Vec::new(),
             };
+            // The lists lack the labels that only photos in the trash have.
+            names.extend(found.photos.iter().flat_map(|photo| values(photo, &field)));
             for name in names {
                 let is_new = similar.iter().all(|(_, known)| *known != name);
                 if is_new && resembles(&name, &typed.text) && !is_same_name(&name, &typed.text) {
@@ -124,6 +123,9 @@ async fn similar(
 fn values(photo: &PhotoFile, field: &str) -> Vec<String> {
     let camera = photo.metadata.camera_name().to_string();
     match field {
+        "tag" => photo.tags.clone(),
+        "album" => photo.albums.clone(),
+        "person" => photo.people.clone(),
         "camera" => vec![camera],
         "lens" => vec![photo.metadata.lens.clone()],
         "folder" => vec![photo.folder.clone()],

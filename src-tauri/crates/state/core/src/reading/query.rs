@@ -12,12 +12,14 @@
 //! A search guesses what a person means, because the person looks at its results. Every other query matches
 //! [exactly](Query::exactly), unless it begins with [`AS_SHOWN`].
 
+mod overviews;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use kinfolio_catalog::{Adjustments, FieldType, FileHash, Naming, Part, PhotoFile, View};
+use kinfolio_catalog::{FieldType, FileHash, Naming, Part, PhotoFile, View};
 use kinfolio_environment::threads::block_in_place;
-use kinfolio_search::{Named, Query, folded};
+use kinfolio_search::{Query, folded};
 
 use crate::copies::safety;
 use crate::error::{LibraryError, Result};
@@ -29,6 +31,7 @@ pub use kinfolio_search::map::ZOOM_MAX;
 pub use kinfolio_search::{
     Alternative, Cluster, Facets, Meaning, Periods, Phrase, PlaceNode, QueryError, Sort, Understood,
 };
+pub use overviews::{Clusters, album_periods, cameras, clusters, place_tree, places};
 
 /// Most photos on one page.
 pub const SEARCH_LIMIT_MAX: u32 = 20_000;
@@ -298,99 +301,6 @@ pub fn parse(core: &Core, text: &str) -> Result<Query> {
         return wrong(asked.at, holds.with("field", name));
     }
     Ok(query)
-}
-
-/// Groups of nearby photos, for the map.
-#[derive(Clone, Debug)]
-pub struct Clusters {
-    /// The ledger height that they show.
-    pub height: u64,
-    /// The clusters, largest first, each with the adjustments of its newest photo.
-    pub clusters: Vec<(Cluster, Adjustments)>,
-}
-
-/// The photos inside a map area, given as `south,west,north,east`, grouped for a zoom level. With `of_whole_photos`,
-/// files that belong together count as one.
-///
-/// # Errors
-/// The area is not valid ([`LibraryError::BadQuery`] says where and why), or the index fails.
-pub async fn clusters(
-    core: &Core,
-    area: &str,
-    zoom: u8,
-    of_whole_photos: bool,
-) -> Result<Clusters> {
-    let query = Query::parse(&format!("in:\"{}\"", area.replace(['"', '\\'], " ")));
-    let mut query = query.map_err(LibraryError::BadQuery)?;
-    if of_whole_photos {
-        query = query.of_whole_photos();
-    }
-    core.projection().wait_for_initial_index().await?;
-    let here = core.clone();
-    core.tasks()
-        .blocking(move || {
-            let view = here.view();
-            let clusters = here
-                .projection()
-                .index
-                .clusters(&view, &query, zoom)?
-                .into_iter();
-            let clusters = clusters.map(|cluster| {
-                view.adjustments(&cluster.newest)
-                    .map(|adjustments| (cluster, adjustments))
-            });
-            Ok(Clusters {
-                height: view.height().unwrap_or(0),
-                clusters: clusters.collect::<Result<_, _>>()?,
-            })
-        })
-        .await
-}
-
-/// All places where photos were taken with their number of photos, most frequent first.
-///
-/// # Errors
-/// The index cannot be read.
-pub async fn places(core: &Core) -> Result<Vec<(String, u64)>> {
-    names(core, Named::Places).await
-}
-
-/// The countries, regions and towns of all photos.
-///
-/// # Errors
-/// The index cannot be read.
-pub async fn place_tree(core: &Core) -> Result<Vec<PlaceNode>> {
-    core.projection().wait_until_indexed().await?;
-    let index = core.projection().index.clone();
-    core.read(move |view| Ok(index.place_tree(view)?)).await
-}
-
-/// All cameras with their number of photos, most frequent first.
-///
-/// # Errors
-/// The index cannot be read.
-pub async fn cameras(core: &Core) -> Result<Vec<(String, u64)>> {
-    names(core, Named::Cameras).await
-}
-
-/// The period of each album that has photos with a date.
-///
-/// # Errors
-/// The index cannot be read.
-pub async fn album_periods(core: &Core) -> Result<Periods> {
-    let dated = parse(core, "has:albums has:date")?;
-    core.projection().wait_until_indexed().await?;
-    let index = core.projection().index.clone();
-    core.read(move |view| Ok(index.album_periods(view, &dated)?))
-        .await
-}
-
-async fn names(core: &Core, of: Named) -> Result<Vec<(String, u64)>> {
-    let all = parse(core, "")?;
-    core.projection().wait_for_initial_index().await?;
-    let here = core.clone();
-    let read = move || Ok(here.projection().index.names(&here.view(), &all, of)?);
-    core.tasks().blocking(read).await
 }
 
 /// Notes in a parsed query which of its words are people, tags, albums or places of this library.

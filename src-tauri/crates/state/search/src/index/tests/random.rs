@@ -18,7 +18,7 @@ use crate::query::{Query, Sort};
 const WORDS: [&str; 10] = [
     "beach", "bench", "Beaches", "été", "ete", "sea", "seal", "12", "1234", "France",
 ];
-pub(super) const TAGS: [&str; 5] = ["sea", "sea/Été", "sea/ete/x", "beach 12", "Bench"];
+pub(super) const TAGS: [&str; 5] = ["sea", "sea/Été", "sea/été/x", "beach 12", "Bench"];
 const CAMERAS: [(&str, &str); 4] = [
     ("", ""),
     ("NIKON", "D70"),
