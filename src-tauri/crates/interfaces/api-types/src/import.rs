@@ -27,9 +27,9 @@ pub struct ImportBody {
     /// Whether files that are only in OneDrive or iCloud are downloaded. Otherwise they are rejected.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub download: bool,
-    /// Whether archives of photos are unpacked. Otherwise only those of a Google Takeout are.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub unpack: bool,
+    /// Whether archives of photos are unpacked; true by default. Those of a Google Takeout always are.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub unpack: Option<bool>,
     /// Whether the files stay where they are, as this device's originals. They do not count as copies.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub in_place: bool,

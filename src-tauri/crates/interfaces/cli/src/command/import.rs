@@ -33,9 +33,12 @@ pub(crate) struct ImportArgs {
     /// Also import files that are only in OneDrive or iCloud, which downloads them
     #[arg(long, conflicts_with_all = ["give_up", "watch", "unwatch", "from_immich"])]
     pub(crate) download: bool,
-    /// Import the files inside ZIP and .tgz archives of photos, instead of storing each archive as one file
-    #[arg(long, conflicts_with_all = ["give_up", "watch", "unwatch", "from_immich"])]
+    /// Import the files inside ZIP and .tgz archives of photos. This is the default
+    #[arg(long, hide = true, conflicts_with_all = ["give_up", "watch", "unwatch", "from_immich"])]
     pub(crate) unpack: bool,
+    /// Store each ZIP and .tgz archive as one file, instead of importing the photos inside
+    #[arg(long, conflicts_with_all = ["unpack", "give_up", "watch", "unwatch", "from_immich"])]
+    pub(crate) keep_archives: bool,
     /// Leave the files where they are, and use them as this device's originals; they do not count as copies
     #[arg(long, conflicts_with_all = ["give_up", "watch", "unwatch", "from_immich"])]
     pub(crate) in_place: bool,
@@ -114,7 +117,7 @@ pub(crate) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Resu
         tags: args.tags.clone(),
         albums: args.albums.clone(),
         download: args.download,
-        unpack: args.unpack,
+        unpack: Some(args.unpack || !args.keep_archives),
         in_place: args.in_place,
         immich: immich.transpose()?,
     };

@@ -80,7 +80,7 @@ pub(crate) async fn start(
         Request {
             paths,
             download: body.download,
-            unpack: body.unpack,
+            unpack: body.unpack.unwrap_or(true),
             in_place: body.in_place,
             holds: hold,
             tags: body.tags,
