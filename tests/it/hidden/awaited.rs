@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use harness::house;
 use harness::library::{Household, Node, ran};
-use harness::pictures::{put, small, zip};
+use harness::pictures::{put, small, with_raw_and_video, zip};
 use harness::prng::Prng;
 use serde_json::json;
 
@@ -98,6 +98,20 @@ fn a_newer_takeout_hides_a_photo_that_an_older_one_has_shown() {
 }
 
 #[test]
+fn all_files_of_a_waiting_photo_are_shown_together() {
+    let home = Household::found();
+    let folder = home.folder("Takeout/Google Fotos/Viaje");
+    for (ending, bytes) in with_raw_and_video(&mut Prng::new(1), 2) {
+        put(&folder.join(format!("a.{ending}")), &bytes);
+    }
+    import(&home, &folder);
+    home.finds(WAITING, 3);
+    put(&folder.join("a.png.json"), &about("a.png", false));
+    import(&home, &folder);
+    home.finds("is:hidden", 0);
+}
+
+#[test]
 fn a_watched_takeout_shows_a_photo_when_its_json_arrives_in_another_part() {
     let home = Household::found();
     let node = home.serve();
@@ -146,18 +160,23 @@ fn a_watched_icloud_export_follows_the_list_in_another_part_in_any_order() {
 fn uploads_wait_for_their_list_too() {
     let home = Household::found();
     let node = home.serve();
-    let files = [
-        ("in/Takeout/Google Foto/Foto dal 2019/a.png", picture(1)),
-        ("in/Takeout/Google Foto/Privata/b.png", picture(2)),
-        ("in/Takeout/Google Foto/Mare/c.png", picture(3)),
-        (
-            "in/Takeout/Google Foto/Mare/c.png.json",
-            about("c.png", false),
-        ),
-        ("in/iCloud Foto Parte 2 di 2/Foto/d.png", picture(4)),
-        ("in/iCloud Photos/Photos/synced.png", picture(5)),
-    ];
-    node.client().drop_folder(&files).unwrap();
+    let upload = |path: &str, sidecar: &[u8], seed| {
+        let beside = (!sidecar.is_empty()).then(|| sidecar.len().to_string());
+        let name = path.replace(' ', "%20");
+        let address = format!(
+            "/api/v1/files?name={name}&beside={}",
+            beside.unwrap_or_default()
+        );
+        let answer = node
+            .client()
+            .ask("POST", &address, &[], &[sidecar, &picture(seed)].concat());
+        assert!(answer.status < 300, "{path}");
+    };
+    upload("Takeout/Google Foto/Foto dal 2019/a.png", b"", 1);
+    upload("Takeout/Google Foto/Privata/b.png", b"", 2);
+    upload("Takeout/Google Foto/Mare/c.png", &about("c.png", false), 3);
+    upload("iCloud Foto Parte 2 di 2/Foto/d.png", b"", 4);
+    upload("iCloud Photos/Photos/synced.png", b"", 5);
     assert_eq!(shown(&node), "a.png c.png synced.png");
     home.finds(WAITING, 2);
 }

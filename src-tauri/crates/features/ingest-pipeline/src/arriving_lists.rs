@@ -1,5 +1,5 @@
-//! Tells a watched folder which photos a list is about. Lists are the files that can say that a photo is hidden: iCloud's
-//! `Photo Details.csv`, Picasa's `.picasa.ini` and the JSON files of a Takeout.
+//! Tells a watched folder which photos a list is about. Lists are the files that can say that a photo is hidden:
+//! iCloud's `Photo Details.csv`, Picasa's `.picasa.ini` and the JSON files of a Takeout.
 //!
 //! Files arrive in any order. So a photo waits while its list is being written, and is read again if the list comes
 //! later.

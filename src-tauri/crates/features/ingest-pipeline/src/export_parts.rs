@@ -1,4 +1,5 @@
-//! Tells from its path whether a photo is in a download from Google or Apple, and finds the other parts of that download.
+//! Tells from its path whether a photo is in a download from Google or Apple, and finds the other parts of that
+//! download.
 //!
 //! Nothing in a photo's file says that it was hidden. Only a list does, which may be in a part that has not arrived. So
 //! a photo that could be a hidden one waits for its list, and `ingest/awaited_lists.rs` hides it meanwhile.

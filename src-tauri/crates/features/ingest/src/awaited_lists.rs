@@ -3,8 +3,8 @@
 //! A family imports the first archive of a Takeout today, and the second tomorrow. A photo from the Locked Folder must
 //! not be on everybody's phone in between, and nobody should have to show the ordinary photos by hand afterwards.
 //!
-//! A waiting photo is hidden and has the tag [`IN_DOUBT_TAG`], so the page *Hidden* asks about it. What a person decides
-//! there is final.
+//! A waiting photo is hidden and has the tag [`IN_DOUBT_TAG`], so the page *Hidden* asks about it. What a person
+//! decides there is final.
 
 use kinfolio_catalog::{FileHash, Kind, PhotoChange, PhotoFile, View};
 use kinfolio_core::error::Result;
@@ -38,7 +38,10 @@ pub(crate) fn hiding_change(
     if incoming.hidden == Some(false) {
         return Ok((!waiting.is_empty()).then(|| (waiting, end_of_wait(false))));
     }
-    if !waiting.is_empty() && !has_tag(&incoming.add_tags, IN_DOUBT_TAG) {
+    // Only a list gives this tag. The files of a Live Photo also hide each other, which decides nothing.
+    let is_hidden_by_list =
+        has_tag(&incoming.add_tags, HIDDEN_TAG) && !has_tag(&incoming.add_tags, IN_DOUBT_TAG);
+    if is_hidden_by_list && !waiting.is_empty() {
         return Ok(Some((files, end_of_wait(true))));
     }
     // An older export may have shown the photo, and a newer one has it in the Locked Folder.
