@@ -319,8 +319,8 @@ impl PhotoCopy {
             .boxed())
     }
 
-    /// The bytes of the original with `details` in its XMP, EXIF and IPTC. Returns `None` if the file is too large for that, or if its
-    /// format cannot hold them.
+    /// The bytes of the original with `details` in its XMP, EXIF and IPTC. Returns `None` if the file is too large for
+    /// that, or if its format cannot hold them.
     pub(crate) async fn with_embedded_details(
         &self,
         exporter: &Exporter,

@@ -105,6 +105,14 @@ impl Details {
         exporter.read(read).await
     }
 
+    /// Adapts the details to a copy that has them inside. A title without a caption is read as the caption, so a
+    /// removed caption may be the title in the file.
+    pub(crate) fn for_embedding(mut self) -> Self {
+        let now = &mut self.now;
+        now.removed.title |= now.removed.caption && now.facts.title.is_none();
+        self
+    }
+
     /// Adapts the details to a drawn copy, which is upright and has the adjustments in its pixels. Removes everything
     /// that `keeps` does not allow.
     pub(crate) fn of_drawn(mut self, photo: &PhotoFile, keeps: Keeps) -> Self {
@@ -135,6 +143,7 @@ impl Details {
             keeps.place && keeps.people,
             "details include the place and people"
         );
+        self = self.for_embedding();
         let now = &mut self.now;
         let file = &photo.metadata;
         // Another program would otherwise crop the copy a second time.
@@ -306,18 +315,14 @@ fn removed(photo: &PhotoFile, past: &Past) -> Removed {
         .values_from_files()
         .flat_map(|change| change.fields.keys());
     let fields = fields.filter(|name| !photo.fields.iter().any(|field| field.0 == **name));
-    let is_caption_removed = photo.caption.is_empty() && had(|change| change.caption.is_some());
     Removed {
         tags: labels(LabelKind::Tags, &photo.tags),
         albums: labels(LabelKind::Albums, &photo.albums),
         people: labels(LabelKind::People, &photo.people),
         fields: fields.cloned().collect(),
-        caption: is_caption_removed,
-        // The removed caption may have been the file's title, because a title without a caption is read as the caption.
+        caption: photo.caption.is_empty() && had(|change| change.caption.is_some()),
         title: photo.title.is_empty()
-            && (is_caption_removed
-                || !photo.metadata.title.is_empty()
-                || had(|change| change.title.is_some())),
+            && (!photo.metadata.title.is_empty() || had(|change| change.title.is_some())),
         rating: photo.rating == 0 && had(|change| change.rating.is_some()),
         favorite: !photo.favorite && had(|change| change.favorite.is_some()),
         position: photo.position.is_none()

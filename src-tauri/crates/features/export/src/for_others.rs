@@ -1,16 +1,16 @@
 //! Chooses the file of a photo from which a copy for other people is made.
 //!
 //! A parent crops a neighbour out of `IMG_1.JPG`. The raw file beside it, the video of the Live Photo and the earlier
-//! versions of the file still show the neighbour. So other people get the file that the app shows, whichever file of the
-//! photo a query has found or a request has named.
+//! versions of the file still show the neighbour. So other people get the file that the app shows, whichever file of
+//! the photo a query has found or a request has named.
 
 use kinfolio_catalog::{Crop, FileHash, Kind, Variant, View};
 use kinfolio_core::error::Result;
 
 /// The file that is sent when somebody asks for a copy of the file `id`.
 ///
-/// That is another file than the shown one only if it cannot show what was cut away: the back of a print, a file that is
-/// no picture or video, and the video of a Live Photo that nobody has cropped or edited elsewhere.
+/// That is another file than the shown one only if it cannot show what was cut away: the back of a print, a file that
+/// is no picture or video, and the video of a Live Photo that nobody has cropped or edited elsewhere.
 pub(crate) fn sent_file(view: &View, id: FileHash) -> Result<FileHash> {
     let id = view.current(&id)?;
     let Some(shown_id) = view.files_of_photo(&id)?.first().copied() else {

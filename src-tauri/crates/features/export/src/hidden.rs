@@ -1,8 +1,8 @@
 //! Decides whether an export, a ZIP or a list has hidden photos.
 //!
-//! A command on this PC sees hidden photos, but somebody who exports `taken:2019` for the grandparents does not think of
-//! them. So they leave only if the selection asks for them. The family's export of everything has them too, because it
-//! is how people move to another program, and they would otherwise lose these photos with the library.
+//! A command on this PC sees hidden photos, but somebody who exports `taken:2019` for the grandparents does not think
+//! of them. So they leave only if the selection asks for them. The family's export of everything has them too, because
+//! it is how people move to another program, and they would otherwise lose these photos with the library.
 
 use kinfolio_catalog::{FileHash, View};
 use kinfolio_core::error::Result;

@@ -1,8 +1,8 @@
 //! Keeps a position or caption that people have removed out of an export with embedded details.
 //!
 //! Most pictures are corrected in place. A HEIC photo, a raw file or a video cannot be, and a sidecar that says "no
-//! position" does not help when the file beside it still has the family's address. Such a file is treated like an edited
-//! photo: a picture is drawn as a JPEG, and a video is rewritten.
+//! position" does not help when the file beside it still has the family's address. Such a file is treated like an
+//! edited photo: a picture is drawn as a JPEG, and a video is rewritten.
 
 use kinfolio_catalog::{Kind, PhotoFile};
 use kinfolio_core::error::Result;

@@ -100,10 +100,16 @@ impl Export<'_> {
             _ if is_notes || !request.purpose.keeps().details => Ok(None),
             Content::Drawn(drawn) => Ok(Some(drawn.details.clone())),
             _ if !request.sidecars && !request.embed => Ok(None),
-            _ => self
-                .unless_stopped(Details::read(self.exporter, photo))
-                .await
-                .map(Some),
+            _ => {
+                let details = self
+                    .unless_stopped(Details::read(self.exporter, photo))
+                    .await?;
+                Ok(Some(if request.embed {
+                    details.for_embedding()
+                } else {
+                    details
+                }))
+            }
         }
     }
 

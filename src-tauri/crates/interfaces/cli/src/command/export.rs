@@ -58,7 +58,7 @@ pub(crate) struct ExportArgs {
     /// Give each file the time of the export instead of the time of its photo
     #[arg(long)]
     pub(crate) no_file_times: bool,
-    /// Write a photo into the folder of each of its albums, also if the query names one; a template without {album} goes below these folders
+    /// Write a photo into the folder of each of its albums; a template without {album} goes below these folders
     #[arg(long)]
     pub(crate) every_album: bool,
     /// Also export the hidden photos that the query finds
