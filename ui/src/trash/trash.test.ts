@@ -45,7 +45,7 @@ describe('the trash', () => {
     expect(screen.getByTestId('trash-note').textContent).toBe('5 photos');
     expect(await faults()).toEqual([]);
     await fireEvent.click(screen.getByTestId('trash-restore-all'));
-    await expectSent(backend.editMany, ALL, { trash: false });
+    await expectSent(backend.editMany, { query: 'is:trashed' }, { trash: false });
     backend.setResults('is:trashed', []);
     expect(await screen.findByTestId('trash-empty')).toBeTruthy();
     await fireEvent.click(await screen.findByTestId('notice-action'));
