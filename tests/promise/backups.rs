@@ -89,7 +89,7 @@ impl World {
         let device = &self.devices[0];
         if device.ledger()["restored"] == true {
             // No backup is left that could say whether another device has continued the household.
-            device.home.run(["devices", "recover"]).succeeded();
+            device.home.run(["devices", "recover", "--yes"]).succeeded();
         }
         let replace = ["household", "--replace-disk", &disk, "--yes"];
         device.home.run(replace).succeeded();
