@@ -126,6 +126,7 @@ fn nothing_waits_of_what_the_author_took_back() {
     on(&new, |node| {
         assert_eq!(new.json(["held"])["ids"], json!([]));
         new.finds("is:hidden", 2);
+        new.json(["resume-access"]);
         let visitor = Visitor::of(node, &secret, None);
         let shown = |photo| visitor.photo(photo, "download").status == 200;
         assert!(shown(&first) && !private.iter().any(|photo| shown(photo)));

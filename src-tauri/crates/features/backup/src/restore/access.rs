@@ -2,7 +2,7 @@
 //! photos. A person then sees the list of what is paused, and resumes it or revokes a part of it.
 //!
 //! No restore can prove that its backup has every revocation: the disk may have been in a drawer, or its newest files
-//! may be missing. See [`PausedAccess`] for the record, and `password::is_undecided` of the crate `access` for the lock.
+//! may be missing. See [`PausedAccess`] for the record, and `password::is_undecided` in `access` for the lock.
 
 use std::collections::BTreeSet;
 use std::path::Path;

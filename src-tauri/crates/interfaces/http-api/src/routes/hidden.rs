@@ -36,7 +36,7 @@ pub(crate) struct HiddenKey {
 /// Any request with `?hidden=KEY` and the same credentials includes hidden photos, for an hour and on this device. The
 /// answer is 403 with `password_needed` or `wrong_password` if the household has a password and it was not given, and
 /// with `not_for_phones` for the token of a phone. Without a password only the PC itself and `admin` get a key, and
-/// others get `password_not_set`. After a restore they get `locked_after_restore`, until the password is set or removed.
+/// others get `password_not_set`. After a restore they get `locked_after_restore`, until it is set or removed.
 #[cfg_attr(test, utoipa::path(
     post,
     path = "/api/v1/hidden/unlock",
