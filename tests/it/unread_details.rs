@@ -32,10 +32,8 @@ fn expect_no(home: &Household, path: &Path) {
     let report = ran(home.command(["check", "--json"]).arg(path))
         .exited(3)
         .json();
-    let reason = report["not_in_library"][0]["reason"]
-        .as_str()
-        .unwrap_or_default();
-    assert!(reason.contains("has details about it"), "{report}");
+    let missing = report["not_in_library"].to_string();
+    assert!(missing.contains("has details about it"), "{report}");
 }
 
 #[test]

@@ -2,9 +2,9 @@
 //! ledger records which one the app has confirmed. So it can continue at any device.
 //!
 //! The app has one list both for what it need not send and for what it may delete. `library/phones/app_list.rs` decides
-//! which photos are on it, and when the app gets `SyncResetV1` to read it again. Hidden photos are not listed, so a newly
-//! installed app sends them with each backup. A photo that the household has from elsewhere is sent once more, and is
-//! not added twice.
+//! which photos are on it, and when the app gets `SyncResetV1` to read it again. Hidden photos are not listed, so a
+//! newly installed app sends them with each backup. A photo that the household has from elsewhere is sent once more,
+//! and is not added twice.
 
 use axum::Json;
 use axum::body::Body;

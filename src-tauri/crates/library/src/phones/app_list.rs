@@ -171,7 +171,7 @@ impl AppSession {
         library.with_hidden().core().read(read).await
     }
 
-    /// Whether an upload belongs on the list now. A photo that people have deleted does, because it is listed as deleted.
+    /// Whether an upload belongs on the list now. A deleted photo does, because it is listed as deleted.
     fn due(self, view: &View, holders: &CopyHolders, id: &FileHash) -> Result<Listing> {
         let Some(photo) = view.photo(id)?.filter(|photo| !photo.purged) else {
             return Ok(Listing::Listed);

@@ -56,7 +56,7 @@ pub struct Status {
     pub(crate) flushed_at: Option<(u64, usize)>,
     /// The count of disk changes when the originals were last compared with the records.
     pub(crate) checked: Option<u64>,
-    /// Whether the backup is a folder that may be on the library's physical disk, so that one failure would destroy both.
+    /// Whether the backup is a folder that may be on the library's physical disk, and so would fail with it.
     pub is_on_own_disk: bool,
     /// Why the backup's folder is no second copy of some photos of this device, if it is not.
     pub shared_disk: Option<SharedDisk>,

@@ -161,7 +161,9 @@ impl CurrentCopies {
             Presence::Lacking => {
                 let absent = self.holders.absent(copies, None).into_iter();
                 let disks = absent.filter(|disk| matches!(disk.place, CopyLocation::Backup(_)));
-                let latest = disks.max_by_key(|disk| disk.seen_ms)?;
+                let Some(latest) = disks.max_by_key(|disk| disk.seen_ms) else {
+                    return Some(messages::BACKUP_LACKING.into());
+                };
                 (latest.place, messages::BACKUP_LACKING)
             }
             Presence::Connected(_) | Presence::Away => return None,

@@ -69,7 +69,8 @@ pub struct HouseholdChange {
     #[serde(skip_serializing_if = "Option::is_none", deserialize_with = "present")]
     #[cfg_attr(feature = "openapi", schema(value_type = Option<String>))]
     pub bucket: Option<Option<String>>,
-    /// Whether files in the bucket are to be encrypted. Without it, a new backup is, and an existing one stays as it is.
+    /// Whether files in the bucket are to be encrypted. Without it, a new backup is, and an existing one
+    /// stays as it is.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub bucket_encrypted: Option<bool>,
     /// Whether the bucket has a vote. This needs a store with compare-and-swap, such as Azure Blob Storage or S3.

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use kinfolio_api_types::ledger::{LedgerStatus, MemberBody};
 use kinfolio_library::backup;
+use kinfolio_library::household::Placement;
 use tokio::time::Instant;
 
 use crate::api::Api;
@@ -52,7 +53,9 @@ pub(super) async fn before_placing(
     output: &Output,
     yes: bool,
 ) -> Result<()> {
-    if placements.values().all(|placement| placement == "all") {
+    // The API says what is wrong with a placement, so there is nothing to confirm.
+    let is_wrong = |placement: &String| placement.parse::<Placement>().is_err();
+    if placements.values().any(is_wrong) || placements.values().all(|placement| placement == "all") {
         return Ok(());
     }
     let mut told = false;
