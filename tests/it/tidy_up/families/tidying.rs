@@ -69,6 +69,10 @@ pub fn tidy(pile: &Pile) -> Outcome {
 fn next_card(home: &Household, asked: &mut HashSet<String>) -> Option<String> {
     for card in home.json(["tidy"])["cards"].as_array().unwrap() {
         let name = card["card"].as_str().unwrap();
+        // Trashing further shots of a moment says nothing about dates, places and trips.
+        if name == "stacks" {
+            continue;
+        }
         if card["total"] != card["acceptable"] {
             let all = proposals(home, name);
             let questions = all.iter().filter(|one| one["acceptable"] == false);

@@ -7,7 +7,7 @@
 //! - It is a clearly smaller JPEG whose preview matches the original's, such as `Mail/IMG_0001 small.jpg`. Its name, or
 //!   its capture time to the millisecond, must also point to that original.
 //!
-//! In both cases a file stays if it may be the camera's own, which `provenance.rs` decides, or if a person has chosen it.
+//! In both cases a file stays if it may be the camera's own, as `provenance.rs` decides, or if a person has chosen it.
 //!
 //! A copy from a messenger has lost its name and time, so it is not found here. The card *clutter* finds it with
 //! [`Originals`].

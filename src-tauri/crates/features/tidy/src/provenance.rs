@@ -1,6 +1,6 @@
 //! Says which of two files of one picture was made from the other.
 //!
-//! Size does not tell: an enlargement for a poster has more pixels than the camera's file, and a file with tags has more
+//! Size does not tell: an enlargement for a poster has more pixels than the camera's file, and a tagged file has more
 //! bytes. So a file that may be the camera's own counts as a copy only if it has a trace of a program that the other
 //! file lacks. Without such a trace, both files stay.
 
@@ -106,7 +106,7 @@ impl Shot {
         signs.into_iter().filter(|sign| *sign).count()
     }
 
-    /// Orders files with the same picture data, the camera's own first. If nothing else differs, the file that is marked
+    /// Orders files with the same picture data, the camera's own first. If nothing else differs, the file marked
     /// as turned is the one that somebody has turned.
     pub(crate) fn distance_from_camera(&self) -> (usize, bool) {
         let is_turned = self.picture.as_ref().is_some_and(|one| one.orientation > 1);
