@@ -38,13 +38,15 @@ fn the_status_is_red_on_every_pc_until_the_key_and_the_password_are_replaced() {
     let mut three = Three::found();
     assert_eq!(set_password(&three.homes[0], OLD), Value::Null);
     let reader = add_token(&three.homes[0], "Frame", "read");
+    let laptop = three.homes[1].json(["devices"])["device"].take();
     three.kill(1);
     let [home, _, nas] = &three.homes;
     let lines = || [0, 2].map(|at| line(three.node(at), &reader));
     let both = |tone, id| [json!([tone, id]), json!([tone, id])];
     assert_eq!(lines(), both("good", "empty"));
 
-    let _ = home.run(&STOLEN[..4]).exited(3);
+    let report = format!("/api/v1/devices/{}?stolen=true", laptop.as_str().unwrap());
+    let _ = home.at_socket().send("DELETE", &report, &json!({})).is(200);
     assert_eq!(lines(), both("trouble", "old_key_and_password"));
     home.json(REPLACE);
     assert_eq!(lines(), both("trouble", "old_password"));
