@@ -68,6 +68,19 @@ impl History {
         Self { seed, steps }
     }
 
+    /// Exactly these steps, each with its kind, roll and photo. They stay the same when a new kind changes what a seed
+    /// plans.
+    pub fn with_steps(seed: u64, steps: &[(Kind, u64, u64)]) -> Self {
+        let step = |(number, &(kind, roll, photo))| PlannedStep {
+            number,
+            kind,
+            roll,
+            photo,
+        };
+        let steps = (1..).zip(steps).map(step).collect();
+        Self { seed, steps }
+    }
+
     /// Leaves out all steps but these.
     pub fn keep(&mut self, numbers: &[usize]) {
         self.steps.retain(|step| numbers.contains(&step.number));

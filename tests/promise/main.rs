@@ -199,9 +199,22 @@ fn visitors_and_tokens_get_only_what_a_person_has_agreed_to() {
 /// The hiding and the thief's unhiding are both only in the backup when the family restores it.
 #[test]
 fn a_restored_pc_judges_a_thief_on_top_of_the_familys_last_changes() {
-    let mut history = History::of(10_789_581_872, STEPS);
-    history.keep(&[2, 22, 35, 40]);
+    let steps = [
+        (Deed::Theft, 7_923_430_900_604_116_614, 58),
+        (Deed::Import, 16_065_658_241_190_276_472, 58),
+        (Deed::Edit, 17_072_007_480_498_096_128, 58),
+        (Deed::ThiefWorks, 5_117_806_453_482_416_142, 58),
+    ];
+    let steps = steps.map(|(deed, roll, photo)| (Kind::Sharing(deed), roll, photo));
+    let history = History::with_steps(10_789_581_872, &steps);
     history.play().unwrap_or_else(|failed| panic!("{failed}"));
+}
+
+#[test]
+fn nothing_opens_on_a_pc_that_is_restored_from_an_older_disk() {
+    use Deed::{FillDrawer, Import, RestoreFromDrawer};
+    let deeds = [RestoreFromDrawer, FillDrawer, Import, RestoreFromDrawer];
+    plays(FIRST_SHARING_SEED + 1, deeds.into_iter().map(Kind::Sharing));
 }
 
 #[test]
