@@ -127,8 +127,8 @@ pub const FOURTH: Release = Release {
     in_place: Some("7af5fd20306c7aa5b3810452cdd9414ef409b8ad6cf19f58382c88861eecad49"),
 };
 
-/// It has the same pictures as the fourth. Its ledger has a theft, a smart album with a link, and a caption that is held
-/// because of a link. Another program has cropped `P0014.JPG` in a watched folder.
+/// It has the same pictures as the fourth. Its ledger has a theft, a smart album with a link, and a caption that is
+/// held because of a link. Another program has cropped `P0014.JPG` in a watched folder.
 pub const FIFTH: Release = Release {
     commit: "3a3d2fa",
     level: 5,

@@ -30,8 +30,8 @@ fn with_copy() -> (Household, Node) {
 }
 
 fn id_of(home: &Household, name: &str) -> String {
-    let shown = home.json(["show", name]);
-    shown["id"].as_str().unwrap().to_owned()
+    let found = home.json(["search", name]);
+    found["photos"][0]["id"].as_str().unwrap().to_owned()
 }
 
 #[test]

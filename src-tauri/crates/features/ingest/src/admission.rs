@@ -39,9 +39,9 @@ use kinfolio_messages::Message;
 
 use crate::Ingest;
 use crate::batch::Batch;
-use crate::import::Remark;
 use crate::origin::Origin;
 use crate::record;
+use crate::remark::Remark;
 use crate::takeout_parts::TakeoutParts;
 use duplicates::Duplicate;
 use paths::UnsavedPaths;

@@ -23,8 +23,8 @@ use kinfolio_formats::details::ListState;
 use kinfolio_formats::xmp::packed;
 use kinfolio_messages::Message;
 
-use crate::import::Remark;
 use crate::record::{merge_labels, own_fields};
+use crate::remark::Remark;
 use crate::{Ingest, awaited_lists, messages};
 
 /// The details are written once this many photos wait.

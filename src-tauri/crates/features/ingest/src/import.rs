@@ -36,6 +36,7 @@ use crate::origin::Origin;
 use journal::Plan;
 use source_snapshot::SourceSnapshot;
 
+pub use crate::remark::Remark;
 pub use archives::UploadedArchives;
 pub use download::Download;
 pub use room::SpaceEstimate;
@@ -134,17 +135,6 @@ pub struct Job {
     pub waiting_for: Vec<PathBuf>,
     /// Notes for the user about the whole import.
     pub notes: Vec<Message>,
-}
-
-/// What a receipt says about a file that the library has.
-#[derive(Clone, Debug)]
-pub struct Remark {
-    /// The file's photo. Only a caller who may see that photo gets the remark, because it can quote a caption.
-    pub photo: FileHash,
-    /// The escaped path of the file.
-    pub path: String,
-    /// The warnings, or the differences.
-    pub messages: Vec<Message>,
 }
 
 /// The state of an import.

@@ -36,6 +36,7 @@ pub mod messages;
 mod name_dates;
 mod origin;
 mod record;
+mod remark;
 mod reread;
 mod same_picture;
 mod shared_labels;

@@ -26,8 +26,8 @@ use kinfolio_messages::Message;
 use tokio::time::Instant;
 
 use super::Admission;
-use crate::import::Remark;
 use crate::messages;
+use crate::remark::Remark;
 use crate::versions::{self, ArrivedFile, EarlierFile, NewFile};
 
 /// What a new file inherits from the earlier file whose place it has taken.

@@ -27,8 +27,8 @@ use super::Admission;
 use crate::arrangements::Arrangements;
 use crate::filling_gaps::{MetadataMerger, split_into_groups};
 use crate::folders::Folders;
-use crate::import::Remark;
 use crate::messages;
+use crate::remark::Remark;
 use crate::shared_labels::missing_labels;
 
 /// The most files in place that wait to be saved. Only duplicates reach this, because a batch of new photos is smaller.
