@@ -2,7 +2,7 @@
 //! `tag:delete`.
 
 use kinfolio_catalog::{LabelKind, PhotoFile, View};
-use kinfolio_search::{Alternative, TypedName, folded, is_same_name, resembles};
+use kinfolio_search::{Alternative, Query, TypedName, folded, is_same_name, resembles};
 
 use crate::error::Result;
 use crate::reading::query::{self, Searcher, Wanted};
@@ -43,7 +43,11 @@ pub async fn of(searcher: &Searcher, text: &str) -> Result<Vec<Alternative>> {
         if offered.len() >= OFFERED_MAX || !is_valid || query::count(searcher, &alone).await? > 0 {
             continue;
         }
-        for (field, name) in similar(searcher, typed, alone).await? {
+        // A search knows parts of names only for labels outside the trash, but it knows the words of all labels.
+        let is_label = |field: &String| ["tag", "album"].contains(&field.to_lowercase().as_str());
+        let words = as_words(&typed.text).filter(|_| typed.field.iter().any(is_label));
+        let search = words.map_or(alone, |words| format!("{scope}{words}"));
+        for (field, name) in similar(searcher, typed, search).await? {
             let term = match field {
                 Some(field) => query::term(&field, &name),
                 None => name.clone(),
@@ -54,6 +58,12 @@ pub async fn of(searcher: &Searcher, text: &str) -> Result<Vec<Alternative>> {
     }
     offered.truncate(OFFERED_MAX);
     Ok(offered)
+}
+
+/// The query for the words of a name. `None` if it has no letter or digit.
+fn as_words(name: &str) -> Option<String> {
+    let words = format!("\"{}\"", name.replace(['"', '“', '”', '„', '\\'], " "));
+    Query::parse(&words).is_ok().then_some(words)
 }
 
 /// The labels of a list that resemble a name, the shortest first.
@@ -68,14 +78,15 @@ pub fn labels(view: &View, list: LabelKind, typed: &str) -> Result<Vec<String>> 
     Ok(names)
 }
 
-/// The names that resemble a term, each with its field. A word has no field.
+/// The names that resemble a term, each with its field. A word has no field. `search` finds photos that may have such
+/// a name.
 async fn similar(
     searcher: &Searcher,
     typed: &TypedName,
-    alone: String,
+    search: String,
 ) -> Result<Vec<(Option<String>, String)>> {
     let wanted = Wanted {
-        query: alone,
+        query: search,
         limit: LOOKED_AT_MAX,
         cursor: None,
         sort: None,
