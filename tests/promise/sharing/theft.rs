@@ -7,7 +7,7 @@ use harness::house;
 use harness::http::Client;
 use harness::library::{Household, Node};
 use harness::prng::Prng;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::checks::Visitor;
 use super::restores::restore;
@@ -21,6 +21,8 @@ pub(super) struct Others {
     laptop: Household,
     nas: Household,
     is_stolen: bool,
+    /// The recovery key that the laptop has.
+    key: Value,
     /// The tokens that were made on the laptop.
     tokens: Vec<String>,
     /// The secrets of the links that the thief has made.
@@ -35,6 +37,7 @@ impl Others {
         Self {
             tokens: Vec::from_iter(add_token(&laptop, "Frame", "admin")),
             links: Vec::new(),
+            key: laptop.json(["recovery-key"])["recovery_key"].take(),
             is_stolen: false,
             laptop_node,
             nas_node,
@@ -135,11 +138,11 @@ impl SharingFamily {
         let Some(others) = self.others.as_ref().filter(|others| others.is_stolen) else {
             return;
         };
+        let is_key_replaced = self.home.json(["recovery-key"])["recovery_key"] != others.key;
         for node in [self.node()].into_iter().chain(&others.nas_node) {
-            // No history replaces the recovery key.
             let status = node.client().get("/api/v1/ledger").json();
             assert!(
-                status["summary"]["tone"] != "good",
+                is_key_replaced || status["summary"]["tone"] != "good",
                 "the status is green, although the thief has the recovery key"
             );
             for token in &others.tokens {
