@@ -1037,7 +1037,7 @@ export interface paths {
          * @description Any request with `?hidden=KEY` and the same credentials includes hidden photos, for an hour and on this device. The
          *     answer is 403 with `password_needed` or `wrong_password` if the household has a password and it was not given, and
          *     with `not_for_phones` for the token of a phone. Without a password only the PC itself and `admin` get a key, and
-         *     others get `password_not_set`. After a restore they get `locked_after_restore`, until the password is set or removed.
+         *     others get `password_not_set`. After a restore they get `locked_after_restore`, until it is set or removed.
          */
         post: operations["unlock_hidden"];
         delete?: never;
@@ -4916,7 +4916,8 @@ export interface components {
              */
             bucket?: string | null;
             /**
-             * @description Whether files in the bucket are to be encrypted. Without it, a new backup is, and an existing one stays as it is.
+             * @description Whether files in the bucket are to be encrypted. Without it, a new backup is, and an existing one
+             *     stays as it is.
              * @default null
              */
             bucket_encrypted?: boolean | null;
@@ -4987,8 +4988,8 @@ export interface components {
             paths: string[];
             /** @description Tags for every photo that is added. */
             tags?: string[];
-            /** @description Whether archives of photos are unpacked. Otherwise only those of a Google Takeout are. */
-            unpack?: boolean;
+            /** @description Whether archives of photos are unpacked; true by default. Those of a Google Takeout always are. */
+            unpack?: boolean | null;
         };
         /** @description Progress of an import. */
         ImportJob: {
