@@ -221,7 +221,9 @@ fn nothing_opens_on_a_pc_that_is_restored_from_an_older_disk() {
 fn a_thief_destroys_nothing_and_gains_no_access() {
     use Deed::{FinishRemoval, Theft, ThiefWorks};
     let deeds = [&[Theft][..], &[ThiefWorks; 8], &[FinishRemoval, ThiefWorks]].concat();
-    plays(FIRST_SHARING_SEED, deeds.into_iter().map(Kind::Sharing));
+    // With this seed the NAS is off, so that the removal waits, and the thief tries every deed meanwhile.
+    let seed = FIRST_SHARING_SEED + 48;
+    plays(seed, deeds.into_iter().map(Kind::Sharing));
 }
 
 #[test]
