@@ -102,7 +102,10 @@ impl World {
         let root = self.backup.mounted.clone();
         let mut prng = Prng::new(step.roll);
         let mut lost = Vec::new();
-        let all = WalkDir::new(&root).sort_by_file_name().into_iter().flatten();
+        let all = WalkDir::new(&root)
+            .sort_by_file_name()
+            .into_iter()
+            .flatten();
         for file in all.filter(|entry| entry.file_type().is_file()) {
             let name = file.path().strip_prefix(&root).unwrap().to_owned();
             let is_lost = if mishap == Mishap::FirstBranchLost {
@@ -141,7 +144,8 @@ impl World {
         format!("on a new disk, {done}")
     }
 
-    /// Restores the backup if any device shows a green status or calls the backup up to date, and checks what each device calls safe.
+    /// Restores the backup if any device shows a green status or calls the backup up to date, and checks what each
+    /// device calls safe.
     fn expect_true_status(&mut self) {
         let mut running = self.devices.iter().filter(|one| one.on.is_some());
         let is_green = |ledger: Value| ledger["summary"]["tone"] == "good" || is_backed_up(&ledger);

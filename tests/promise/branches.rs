@@ -84,7 +84,10 @@ impl World {
         self.unplug();
         self.switch(|_| true);
         if !is_image {
-            self.devices[0].home.run(["devices", "recover", "--yes"]).succeeded();
+            self.devices[0]
+                .home
+                .run(["devices", "recover", "--yes"])
+                .succeeded();
         }
         let tag = json!({ "add_tags": ["set back"] });
         self.edit(0, photo - 1, &tag);

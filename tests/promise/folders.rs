@@ -84,7 +84,10 @@ impl Scene for Family {
         let folder = backup.plug(&pc, 'E').join("Kinfolio Backup");
         fs::create_dir(&folder).unwrap();
         let node = Some(pc.serve());
-        ran(pc.command(["household", "--encrypt-bucket", "no", "--bucket"]).arg(folder)).succeeded();
+        ran(pc
+            .command(["household", "--encrypt-bucket", "no", "--bucket"])
+            .arg(folder))
+        .succeeded();
         let laptop = seed.is_multiple_of(3).then(|| {
             let laptop = pc.joined("Laptop").with_drives();
             (laptop.serve(), laptop)

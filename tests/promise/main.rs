@@ -4,8 +4,9 @@
 //! After every step three sentences are checked: each original that was imported can be produced with
 //! the right hash from somewhere; each acknowledged edit is in the history of every device that is up to
 //! date; and whatever is reported as backed up or safe survives the loss of any one device, and comes back
-//! in a real restore. Each import must also account for all its files (`ways`), only people remove photos (`removals`), and searches agree with
-//! the catalogue (`searches`). A seed that fails is told with its steps, and so is the shortest history found that still fails.
+//! in a real restore. Each import must also account for all its files (`ways`), only people remove photos (`removals`),
+//! and searches agree with the catalogue (`searches`). A seed that fails is told with its steps, and so is the shortest
+//! history found that still fails.
 //!
 //! A green status and a passed test of the backup are checked with a real restore, whatever has happened to the
 //! backup's disk (`backups`).
@@ -52,7 +53,9 @@ use harness::house;
 use harness::prng::Prng;
 
 use crate::history::{Failed, History, number_from};
-use crate::step::{Deed, Event, FIRST_FOLDER_SEED, FIRST_SHARING_SEED, Fate, Kind, Mishap, Way, Work};
+use crate::step::{
+    Deed, Event, FIRST_FOLDER_SEED, FIRST_SHARING_SEED, Fate, Kind, Mishap, Way, Work,
+};
 
 harness::link_kinfolio!();
 

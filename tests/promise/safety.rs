@@ -119,7 +119,8 @@ impl World {
 
     /// Makes a device from a copy of the backup. It has each edit and each original that was called backed up.
     pub fn restores_what_was_promised(&self) {
-        // Real devices keep writing. Bundles are copied first, because they are deleted once the ledger has their edits.
+        // Real devices keep writing. Bundles are copied first, because they are deleted once the ledger has their
+        // edits.
         let disk = self.backup.disk();
         let image = TempDir::new().expect("a temporary folder");
         copy(&disk.join("pending"), image.path());

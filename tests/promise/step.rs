@@ -262,7 +262,8 @@ pub fn all_kinds() -> Vec<(Kind, u64)> {
         .collect()
 }
 
-/// The basic kinds, and how often each happens. Seeds below 100 have no others, so that new kinds leave them as they are.
+/// The basic kinds, and how often each happens. Seeds below 100 have no others, so that new kinds leave them as they
+/// are.
 const KINDS: [(Kind, u64); 32] = [
     (Kind::Import, 10),
     (Kind::Again, 5),

@@ -20,7 +20,7 @@ fn restored_with_new_disk(restores: usize) -> (Household, Backup) {
     for number in 0..restores {
         pc = old.restore(&format!("PC {number}"));
         on(&pc, |_| {
-            edit(&pc, &photo, &["--add-tag", &format!("t{number}")])
+            edit(&pc, &photo, &["--add-tag", &format!("t{number}")]);
         });
     }
     let new = on(&pc, |_| {

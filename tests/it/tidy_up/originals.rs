@@ -87,7 +87,7 @@ fn a_cameras_file_stays_in_place_of_a_larger_one_with_tags() {
     let original = put_shot(&home, "A/IMG_0042.JPG", 480, &[]);
     let tagged = put_shot(&home, "B/IMG_0042.JPG", 480, &["-XMP:Subject=lake"]);
     import(&home, &[]);
-    assert_eq!(proposed_by_tidy_up(&home), [tagged.clone()]);
+    assert_eq!(proposed_by_tidy_up(&home), [tagged.as_str()]);
     assert_eq!(proposed_by_look_alikes(&home), (original, vec![tagged]));
 }
 
@@ -97,8 +97,8 @@ fn a_smaller_copy_is_proposed_until_somebody_rates_it() {
     put_shot(&home, "A/IMG_0042.JPG", 480, &["-ExifImageWidth=480"]);
     let copy = put_shot(&home, "B/IMG_0042.JPG", 360, &["-ExifImageWidth=480"]);
     import(&home, &[]);
-    assert_eq!(proposed_by_tidy_up(&home), [copy.clone()]);
-    assert_eq!(proposed_by_look_alikes(&home).1, [copy.clone()]);
+    assert_eq!(proposed_by_tidy_up(&home), [copy.as_str()]);
+    assert_eq!(proposed_by_look_alikes(&home).1, [copy.as_str()]);
     home.json(["edit", &copy, "--rating", "3"]);
     assert!(proposed_by_tidy_up(&home).is_empty());
     assert!(proposed_by_look_alikes(&home).1.is_empty());
@@ -139,7 +139,7 @@ fn a_shot_that_somebody_has_rated_chosen_or_restored_is_not_proposed() {
     home.json(["alike", "--keep", kept, given_up]);
     house::settle();
 
-    assert_eq!(proposed_by_tidy_up(&home), [untouched.clone()]);
+    assert_eq!(proposed_by_tidy_up(&home), [untouched.as_str()]);
     let (_, proposed) = proposed_by_look_alikes(&home);
     assert!(proposed.iter().all(|id| id == untouched), "{proposed:?}");
 }

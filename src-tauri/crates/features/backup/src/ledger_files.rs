@@ -14,7 +14,7 @@ use kinfolio_backup_store::{BackupStore, Inventory, LedgerFile, StoredCopy};
 use kinfolio_core::error::Result;
 use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
-use kinfolio_node::Height;
+use kinfolio_node::{Excerpt, Height};
 
 use crate::segment_position::{own_ranges, saved_progress};
 use crate::{Backup, pace};
@@ -155,7 +155,7 @@ async fn count_segments(
     let last = last_where(store, range, |first| first.height() <= to).await?;
     let copies = intact_copies(store, range, last, true).await?;
     let own = crate::ledger::own_hash(backup, to)?;
-    let mut blocks = copies.iter().flatten().flat_map(|copy| copy.blocks());
+    let mut blocks = copies.iter().flatten().flat_map(Excerpt::blocks);
     if !blocks.any(|block| Some(block.hash()) == own) {
         return Ok(None);
     }

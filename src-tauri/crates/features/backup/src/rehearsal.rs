@@ -1,6 +1,6 @@
 //! Tests that a restore would work, without doing one. A *rehearsal* reads every file of the ledger and a sample of the
-//! originals, and writes again what is damaged or missing. It passes only if the files lead through every branch of this
-//! device's own chain, up to its tip.
+//! originals, and writes again what is damaged or missing. It passes only if the files lead through every branch of
+//! this device's own chain, up to its tip.
 //!
 //! Nobody reads old files of a backup in daily use, so damage would otherwise show only at a restore, when no device is
 //! left to repair it. Each scrub requests a rehearsal, and *Test the backup now* calls [`run`]. A new backup, and a

@@ -86,7 +86,7 @@ impl AppSession {
                 match self.due(view, &holders, &id)? {
                     Listing::Listed if view.is_hidden(&id)? => {}
                     Listing::Listed => {
-                        notes.push(UploadNote::Received(self.sender, id, last_upload_ms))
+                        notes.push(UploadNote::Received(self.sender, id, last_upload_ms));
                     }
                     due => notes.extend((due != recorded).then(|| self.note(&id, due))),
                 }

@@ -132,7 +132,7 @@ async fn similar(
 
 /// What a photo has in a field of the query language. For the empty field, these are the words of its texts.
 fn values(photo: &PhotoFile, field: &str) -> Vec<String> {
-    let camera = photo.metadata.camera_name().to_string();
+    let camera = photo.metadata.camera_name();
     match field {
         "tag" => photo.tags.clone(),
         "album" => photo.albums.clone(),

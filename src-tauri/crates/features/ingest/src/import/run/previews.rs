@@ -49,7 +49,7 @@ impl Import<'_> {
                     self.warn(photo.id, &path, &photo.metadata.warnings);
                 }
                 Some(photo) if !summary.cancelled => {
-                    self.warn(photo.id, &path, &[messages::UNDRAWN.into()])
+                    self.warn(photo.id, &path, &[messages::UNDRAWN.into()]);
                 }
                 _ => {}
             }
