@@ -83,6 +83,10 @@ fn a_blank_disk_takes_turns_and_a_lost_one_is_asked_for_until_it_is_replaced() {
     let unclear = home.run(["household", "--replace-disk"]).stderr;
     assert!(unclear.contains(&format!("first, {second}")), "{unclear}");
     fs::remove_dir(backup.drive()).expect("nothing was written");
+    // The blank disk may have been the second one, which therefore counts only after it has been back.
+    backup.plug_in("second");
+    all_is_there(&client);
+    backup.unplug("second");
     backup.plug_in("first");
     all_is_there(&client);
     house::advance(days(91));

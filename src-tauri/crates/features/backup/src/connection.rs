@@ -540,7 +540,11 @@ impl KnownBackup for BackupConnection {
     }
 
     fn is_archived(&self, name: &str, id: &FileHash) -> bool {
-        self.archived.has(name, id) || self.doubts.has(name)
+        self.archived.has(name, id)
+    }
+
+    fn is_in_doubt(&self, name: &str) -> bool {
+        self.doubts.has(name)
     }
 
     fn archive_revision(&self) -> u64 {

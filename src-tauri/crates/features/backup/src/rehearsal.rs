@@ -78,8 +78,8 @@ pub enum RehearsalError {
     Unreadable(String),
     /// Blocks of this device's chain are missing in the backup, and could not be written again.
     #[error(
-        "a restore from the backup {0} would lack a part of the albums, names and other changes: test the backup again, \
-        and replace the disk if this happens again"
+        "a restore from the backup {0} would lack a part of the albums, names and other changes: test the backup \
+        again, and replace the disk if this happens again"
     )]
     Incomplete(String),
 }

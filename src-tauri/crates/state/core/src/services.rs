@@ -85,7 +85,13 @@ pub trait KnownBackup: Send + Sync {
         false
     }
 
-    /// Changes whenever an answer of [`KnownBackup::is_archived`] does.
+    /// Whether this device has seen the backup with this name erased, or without a part of the ledger. Its copies are
+    /// not known to be lost then, but they make no photo safe.
+    fn is_in_doubt(&self, _name: &str) -> bool {
+        false
+    }
+
+    /// Changes whenever an answer of [`KnownBackup::is_archived`] or [`KnownBackup::is_in_doubt`] does.
     fn archive_revision(&self) -> u64 {
         0
     }

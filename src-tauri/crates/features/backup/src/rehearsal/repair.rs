@@ -10,7 +10,7 @@
 //! segment from its own chain, the hiding would be gone, and a restore would show the photo.
 
 use bytes::Bytes;
-use kinfolio_backup_branches::segments::{decode, exists, intact_copies, next_existing};
+use kinfolio_backup_branches::segments::{decode, intact_copies, next_existing};
 use kinfolio_backup_branches::{BranchRange, Entries, Entry, Fork, encode_entry, store_error};
 use kinfolio_backup_store::{BackupStore, LedgerFile, StoredCopy};
 use kinfolio_core::error::Result;
@@ -170,8 +170,13 @@ impl Stored {
         ranges: &[BranchRange],
     ) -> Result<Option<Self>> {
         for &range in ranges {
-            if let Some(saved) = saved_progress(backup, store, &range)
-                && exists(store, &range, saved.last_segment).await?
+            let Some(saved) = saved_progress(backup, store, &range) else {
+                continue;
+            };
+            // The segment is read, because asking whether it exists fails on a file that the disk cannot read.
+            if intact_copies(store, &range, saved.last_segment, false)
+                .await?
+                .is_some()
             {
                 return Ok(Some(Self {
                     range,

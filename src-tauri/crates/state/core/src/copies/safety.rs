@@ -6,6 +6,7 @@
 //!
 //! - a file in place, because its owner can delete it at any time;
 //! - a copy on a device or backup disk that was not seen for [`UNSEEN_DAYS_MAX`] days;
+//! - a copy in a backup that was seen erased, or without a part of the ledger;
 //! - a copy that the cloud provider has archived, because a restore cannot read it.
 //!
 //! With two versions of this rule, *Check before deleting* could tell a person to format a camera's card while its
@@ -255,7 +256,7 @@ impl CopyHolders {
             .filter(|copy| is_recent(self.device_seen(copy)));
         let is_second_copy = |device, copy: &(String, i64)| {
             let backup = self.backup(&copy.0);
-            is_recent(self.backup_seen(copy))
+            self.is_reliable(copy)
                 && !copies.is_archived
                 && backup.is_some_and(|(address, is_here)| {
                     self.is_on_other_disk(device, address, *is_here)
@@ -347,6 +348,12 @@ impl CopyHolders {
             return Some(self.now_ms);
         }
         last_seen(*verified_ms, self.seen.devices.get(device))
+    }
+
+    /// Whether the backup with this copy was seen recently, and was whole then.
+    fn is_reliable(&self, copy: &(String, i64)) -> bool {
+        !is_overdue(self.backup_seen(copy), self.now_ms)
+            && !self.core.copies().known_backup.is_in_doubt(&copy.0)
     }
 
     fn backup_seen(&self, (name, verified_ms): &(String, i64)) -> Option<i64> {

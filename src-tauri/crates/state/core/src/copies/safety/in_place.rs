@@ -97,7 +97,7 @@ impl FoldersInPlace {
 /// The name of a backup that has the original, was seen recently, and has not archived it.
 fn recent_backup<'a>(places: &CopyHolders, copies: &'a Copies) -> Option<&'a str> {
     let mut backups = copies.backups.iter().filter(|_| !copies.is_archived);
-    let recent = backups.find(|copy| !is_overdue(places.backup_seen(copy), places.now_ms));
+    let recent = backups.find(|copy| places.is_reliable(copy));
     recent.map(|(name, _)| name.as_str())
 }
 
