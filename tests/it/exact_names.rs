@@ -2,7 +2,8 @@
 
 use harness::house;
 use harness::http::Client;
-use harness::library::Household;
+use harness::library::{Household, ran};
+use harness::pictures::put;
 use insta::assert_snapshot;
 use serde_json::{Value, json};
 
@@ -230,4 +231,34 @@ fn system_a_terminal_asks_before_a_purge_a_removal_and_a_merge() {
         home.finds("is:trashed", in_trash);
         assert_eq!(listed(&home, "tags").len(), tags);
     }
+}
+
+#[test]
+fn an_edit_takes_a_folder_by_its_whole_name_with_or_without_its_date() {
+    let home = Household::found();
+    let long = "Летние каникулы у бабушки и дедушки на даче под большим старым дубом";
+    let folders = [
+        "Delete",
+        "2019-07 delete/Blurred",
+        "never delete",
+        "Box 1",
+        "Box 12",
+        long,
+    ];
+    for (number, folder) in (1..).zip(folders) {
+        put(
+            &home.folder("Photos").join(folder).join("a.jpg"),
+            &gradient(number * 30),
+        );
+    }
+    ran(home.command(["import"]).arg(home.folder("Photos"))).succeeded();
+    let taken = |name: &str| {
+        let query = format!("folder:\"{name}\"");
+        home.json(["edit", &query, "--add-tag", "chosen"])["photos"].clone()
+    };
+    assert_eq!(
+        ["delete", "never delete", "never", "box 1", long].map(taken),
+        [2, 1, 0, 1, 1]
+    );
+    home.finds("folder:delete", 3);
 }

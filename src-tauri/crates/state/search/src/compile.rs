@@ -99,8 +99,8 @@ impl Compiler<'_> {
             }
             Node::PlacePath(path) => token(self.fields.place_path, path),
             Node::FolderPath(path) => token(self.fields.folder_path, path),
-            Node::Within(field, words) => {
-                let field = match field {
+            Node::Within(text_field, words) => {
+                let field = match text_field {
                     TextField::Camera => self.fields.camera,
                     TextField::Lens => self.fields.lens,
                     TextField::Folder if self.has_forms() => self.fields.folders,
@@ -108,7 +108,12 @@ impl Compiler<'_> {
                     TextField::Place => return self.in_place(words),
                     TextField::Person => return self.person(words),
                 };
-                self.unscored_words(field, words)
+                let has_words = self.unscored_words(field, words);
+                if *text_field == TextField::Folder && self.is_exact() {
+                    Filter::all([has_words, self.in_folder_named(&words.typed)])
+                } else {
+                    has_words
+                }
             }
             Node::Tag(tag) => self.tag(tag),
             Node::Album(album) => self.album(album),

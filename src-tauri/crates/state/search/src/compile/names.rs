@@ -1,10 +1,12 @@
-//! Compiles the fields that take a name: tags, albums, people, devices and senders.
+//! Compiles the fields that take a name: tags, albums, people, folders, devices and senders.
 //!
 //! An [exact](crate::Query::exactly) query means the whole name as it was typed. A search prefers that name, and
 //! otherwise takes similar ones. An exclusion takes every name that differs only by accents, because leaving out too
 //! much is the safe mistake.
 
+use tantivy::query::RegexQuery;
 use tantivy::schema::Field;
+use unicode_normalization::UnicodeNormalization;
 
 use super::{Compiler, token};
 use crate::as_typed::is_same_name;
@@ -65,6 +67,26 @@ impl Compiler<'_> {
             ..*self
         };
         without_others.unscored_words(self.fields.person, words)
+    }
+
+    /// Photos in or below a folder with this name, so that `folder:delete` does not take the folder "never delete". A
+    /// date before or after the name is no part of it: `folder:Tuscany` takes "2008-10 Tuscany".
+    pub(super) fn in_folder_named(&self, name: &str) -> Filter {
+        const DATE: &str = "[0-9 ._-]*";
+        let escape = |c: char| c.escape_unicode().to_string();
+        // macOS stores the names of folders decomposed.
+        let composed: String = name.nfc().map(escape).collect();
+        let decomposed: String = name.nfd().map(escape).collect();
+        let named = format!("(?i:{composed}|{decomposed})");
+        // A name with a digit may be a date itself, and "Box 1" is not "Box 12".
+        let pattern = if name.contains(|c: char| c.is_ascii_digit()) {
+            format!("(.*/)?{named}")
+        } else {
+            format!("(.*/)?{DATE}{named}{DATE}")
+        };
+        // Only a name that is longer than any folder's makes the pattern too large.
+        RegexQuery::from_pattern(&pattern, self.fields.folder_path)
+            .map_or(Filter::NOTHING, |query| self.by_tantivy(&query))
     }
 
     /// Photos added by the devices with this name, or whose id starts with the text.
