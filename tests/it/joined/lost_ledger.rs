@@ -175,3 +175,21 @@ fn a_disk_that_is_erased_during_its_test_fails_it_and_stops_counting() {
         assert_eq!(status["bucket"]["rehearsed_at"], Value::Null);
     });
 }
+
+#[test]
+fn a_check_without_a_running_pc_notices_that_the_ledger_is_gone() {
+    let pc = Household::found();
+    let backup = Backup::of(&pc, "no");
+    let card = pc.sample("card", 1);
+    on(&pc, |_| {
+        ran(pc.command(["import", "--album", "Lake"]).arg(&card)).succeeded()
+    });
+    let may_delete = || ran(pc.command(["check"]).arg(&card)).code == Some(0);
+    assert!(may_delete());
+
+    backup.lose(backup.first_branch().last().unwrap());
+    assert!(!may_delete());
+    on(&pc, |_| ());
+    assert!(may_delete());
+    backup.brings_back("album:Lake");
+}

@@ -118,7 +118,14 @@ impl BackupCopies for Backup {
     }
 
     async fn look(&self) -> Presence {
-        crate::watching::probe(self).await
+        let presence = crate::watching::probe(self).await;
+        // A command runs none of the backup's workers, so nobody else would notice a loss before a card is deleted.
+        if matches!(presence, Presence::Connected(_))
+            && let Err(error) = crate::ledger_files::look_now(self).await
+        {
+            tracing::warn!(%error, "cannot look for the ledger's files in the backup");
+        }
+        presence
     }
 
     async fn holds_now(&self, id: FileHash, size: u64, verified_ms: i64) -> Result<Option<String>> {

@@ -39,6 +39,23 @@ pub(crate) async fn check(
     confirm(backup, store, unlisted).await
 }
 
+/// Looks for all segments in a connected folder at once, the last one too.
+pub(crate) async fn look_now(backup: &Backup) -> Result<()> {
+    let store = backup.connection().open().await.transpose()?;
+    let Some(store) = store.filter(|store| store.is_folder()) else {
+        return Ok(());
+    };
+    let Some(mut needed) = needed_segments(backup, &store).await? else {
+        return Ok(());
+    };
+    for range in own_ranges(backup, &store) {
+        let saved = saved_progress(backup, &store, &range);
+        needed.extend(saved.map(|saved| (range.folder(), saved.last_segment + 1)));
+    }
+    let absent = store.absent_from_folder(files(&needed).collect());
+    confirm(backup, &store, absent).await.map(drop)
+}
+
 /// The worker that looks for the ledger's files in a connected folder, some in each round.
 #[derive(Default)]
 pub(crate) struct FindingGaps {
