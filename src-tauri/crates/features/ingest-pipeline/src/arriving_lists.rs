@@ -12,7 +12,8 @@ use kinfolio_formats::ignored_paths::is_picasa_ini;
 use kinfolio_formats::takeout::names;
 
 use crate::export_parts::{children, in_all_parts, is_in_icloud};
-use crate::exports::{folded_name, has_details_list_name, has_extension};
+use crate::exports::has_details_list_name;
+use crate::paths::{folded_name, has_extension};
 use crate::picasa_hiding::PicasaHiding;
 
 /// Whether a file is a list about the photos of a whole folder.

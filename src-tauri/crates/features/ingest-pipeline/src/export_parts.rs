@@ -14,8 +14,7 @@ use kinfolio_common::limits::TAKEOUT_JSON_BYTES_MAX;
 use kinfolio_formats::details::ListState;
 use kinfolio_formats::takeout::{self, JsonKind};
 
-use crate::exports::{folded_name, has_extension};
-use crate::sidecar_finder::{below_takeout, read_bounded};
+use crate::paths::{below_takeout, folded_name, has_extension, read_bounded};
 
 /// A folder with photos is at most this many levels below the folder of its part.
 const LEVELS_MAX: usize = 3;

@@ -29,6 +29,7 @@ use kinfolio_messages::Message;
 use serde_json::Value;
 
 use crate::messages;
+use crate::paths::{folded_name, has_extension};
 pub(crate) use files::{Files, OnDisk};
 pub(crate) use icloud::has_details_list_name;
 
@@ -247,18 +248,6 @@ fn unreadable(error: String) -> Message {
 /// Decodes a text file. If it is no valid Unicode, its invalid bytes are read as Windows-1252.
 fn decoded(bytes: &[u8]) -> String {
     kinfolio_common::text::decode(bytes).unwrap_or_else(|_| words::decoded(bytes, false))
-}
-
-/// The file name of a path, normalised for comparison: in lower case and in one Unicode normal form.
-pub(crate) fn folded_name(path: &Path) -> String {
-    kinfolio_formats::takeout::names::folded(
-        &path.file_name().unwrap_or_default().to_string_lossy(),
-    )
-}
-
-pub(crate) fn has_extension(path: &Path, extension: &str) -> bool {
-    path.extension()
-        .is_some_and(|actual| actual.eq_ignore_ascii_case(extension))
 }
 
 /// The items of a JSON array. Any other value has none.

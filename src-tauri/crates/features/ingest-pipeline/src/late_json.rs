@@ -11,7 +11,7 @@ use std::path::Path;
 
 use bytes::Bytes;
 
-use crate::sidecar_finder::read_bounded;
+use crate::paths::read_bounded;
 use kinfolio_common::limits::TAKEOUT_JSON_BYTES_MAX;
 use kinfolio_formats::taken::Evidence;
 use kinfolio_formats::takeout::{self, JsonKind, names};

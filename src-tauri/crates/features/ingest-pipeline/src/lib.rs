@@ -14,6 +14,7 @@ pub mod fuzzing;
 pub mod late_json;
 pub mod messages;
 pub mod other_libraries;
+mod paths;
 mod picasa_hiding;
 pub mod pipeline;
 mod sidecar_finder;

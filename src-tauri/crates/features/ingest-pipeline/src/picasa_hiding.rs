@@ -7,8 +7,8 @@ use kinfolio_formats::messages::HIDDEN_IN_DOUBT;
 use kinfolio_formats::picasa::{FILES, Hiding};
 use kinfolio_metadata::ORIGINALS_FOLDERS;
 
-use crate::exports::{ExportInfo, folded_name};
-use crate::sidecar_finder::read_bounded;
+use crate::exports::ExportInfo;
+use crate::paths::{folded_name, read_bounded};
 
 /// What Picasa's files say about hiding the files of one folder.
 #[derive(Debug, Default)]
@@ -25,7 +25,9 @@ impl PicasaHiding {
         read: impl Fn(&Path) -> Option<Result<Vec<u8>, String>>,
     ) -> Self {
         // The unedited original of a hidden photo is in a subfolder, and has the photo's name.
-        let has_originals = ORIGINALS_FOLDERS.contains(&&*folded_name(folder));
+        // Picasa 2 called that folder `Originals`.
+        let name = folded_name(folder);
+        let has_originals = name == "originals" || ORIGINALS_FOLDERS.contains(&name.as_str());
         let above = folder.parent().filter(|_| has_originals);
         let folders = [folder].into_iter().chain(above);
         let files = folders.flat_map(|folder| FILES.map(|name| folder.join(name)));

@@ -13,8 +13,7 @@ mod takeout_parts;
 use std::cell::RefCell;
 use std::collections::{HashMap, HashSet};
 use std::ffi::{OsStr, OsString};
-use std::fs::{self, File};
-use std::io::{self, Read};
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -26,9 +25,10 @@ use kinfolio_formats::sidecars::SidecarDetails;
 use kinfolio_formats::takeout::{self, JsonKind, names};
 use kinfolio_formats::{messages, picasa};
 
+use crate::paths::read_bounded;
 use crate::picasa_hiding::PicasaHiding;
 use files::{Files, Photo, folded_name_without};
-pub(crate) use takeout_parts::{TakeoutParts, below_takeout, is_in_takeout};
+pub(crate) use takeout_parts::{TakeoutParts, is_in_takeout};
 
 /// Maximum number of JSON files that are read to find the title of a folder's album.
 const ALBUMS_MAX: usize = 16;
@@ -83,27 +83,6 @@ impl DescribingFiles {
         read.recorded = moi.and_then(|bytes| other_video::moi(&bytes));
         read.add_folder(self.album.as_deref(), self.picasa.as_deref());
         read.with(self.entry.as_deref())
-    }
-}
-
-/// Reads an ordinary file of at most `limit` bytes. The error is a reason for people.
-pub(crate) fn read_bounded(path: &Path, limit: u64) -> Result<Vec<u8>, String> {
-    let read = || -> io::Result<Option<Vec<u8>>> {
-        // Reading a named pipe would never end.
-        if !fs::metadata(path)?.is_file() {
-            return Ok(None);
-        }
-        let mut bytes = Vec::new();
-        File::open(path)?.take(limit + 1).read_to_end(&mut bytes)?;
-        Ok(Some(bytes))
-    };
-    match read() {
-        Ok(Some(bytes)) if bytes.len() as u64 > limit => {
-            Err(format!("it is too large (the limit is {} MB)", limit >> 20))
-        }
-        Ok(Some(bytes)) => Ok(bytes),
-        Ok(None) => Err("it is not a file".to_owned()),
-        Err(error) => Err(format!("it cannot be read ({error})")),
     }
 }
 

@@ -6,7 +6,7 @@ use std::collections::HashMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::sidecar_finder::read_bounded;
+use crate::paths::read_bounded;
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 
 use super::has_details_list_name;

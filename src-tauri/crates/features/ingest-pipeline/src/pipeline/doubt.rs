@@ -7,7 +7,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::sidecar_finder::{DescribingFiles, read_bounded};
+use crate::paths::read_bounded;
+use crate::sidecar_finder::DescribingFiles;
 use kinfolio_common::limits::{SIDECAR_BYTES_MAX, TAKEOUT_JSON_BYTES_MAX};
 use kinfolio_formats::details::LibraryEntry;
 use kinfolio_formats::messages::HIDDEN_IN_DOUBT;

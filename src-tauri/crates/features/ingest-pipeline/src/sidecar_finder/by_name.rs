@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use super::auxiliary_files;
 use super::files::{Files, JSON_FOLDERS, Photo, folded_name_without};
-use super::takeout_parts::below_takeout;
+use crate::paths::below_takeout;
 use kinfolio_formats::takeout::names;
 
 /// All files of one upload, grouped by folder.

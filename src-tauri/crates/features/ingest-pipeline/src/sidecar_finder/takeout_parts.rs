@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 use super::album_of;
 use super::files::Files;
-use kinfolio_formats::takeout::names;
+use crate::paths::below_takeout;
 
 /// What the other Takeout parts add to one folder.
 #[derive(Debug, Default)]
@@ -115,30 +115,9 @@ fn key(folder: &Path) -> Option<String> {
     below_takeout(&fs::canonicalize(folder).ok()?)
 }
 
-/// The normalised path below the innermost `Takeout` folder. Returns `None` outside of a Takeout.
-pub(crate) fn below_takeout(folder: &Path) -> Option<String> {
-    let components = folder
-        .iter()
-        .map(|component| names::folded(&component.to_string_lossy()));
-    let components: Vec<_> = components.collect();
-    let top = components
-        .iter()
-        .rposition(|component| is_takeout(component))?;
-    Some(components[top + 1..].join("/"))
-}
-
-/// Whether this is the topmost folder of an unpacked archive. A second one is named `Takeout 2` or `Takeout (1)` if it
-/// is unpacked in the same place.
-fn is_takeout(folder: &str) -> bool {
-    folder.strip_prefix("takeout").is_some_and(|rest| {
-        rest.chars()
-            .all(|c| " -_()".contains(c) || c.is_ascii_digit())
-    })
-}
-
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use crate::paths::is_takeout;
 
     #[test]
     fn the_root_folder_of_a_takeout_may_have_a_number() {

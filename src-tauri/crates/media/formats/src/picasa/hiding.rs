@@ -24,12 +24,16 @@ pub struct Hiding {
     is_folder_hidden: bool,
     /// The normalised names of the photos that are hidden one by one.
     photos: HashSet<String>,
+    /// The [`outline`]s of the hidden names that are in a code page of Windows. The file does not say in which, so
+    /// `Фото.jpg` cannot be told from other names in that script, and all of them are hidden.
+    outlines: HashSet<String>,
 }
 
 impl Hiding {
     /// Adds the marks in one of [`FILES`](super::FILES).
     pub fn add(&mut self, bytes: &[u8]) {
         let text = text(bytes);
+        let is_in_code_page = kinfolio_common::text::decode(bytes).is_err();
         let mut section = "";
         for line in lines(&text) {
             if let Some(name) = line
@@ -41,6 +45,9 @@ impl Hiding {
                 let is = |name: &str| key.trim().eq_ignore_ascii_case(name);
                 if is("hidden") && value.trim().eq_ignore_ascii_case("yes") {
                     self.photos.insert(folded(section));
+                    if !section.is_ascii() && is_in_code_page {
+                        self.outlines.insert(outline(section));
+                    }
                 } else if is("P2category") || is("category") {
                     let collection = folded(value);
                     self.is_folder_hidden |= HIDDEN.iter().any(|word| collection.contains(word));
@@ -51,13 +58,31 @@ impl Hiding {
 
     /// Whether the file with this name is hidden, by itself or with its folder.
     pub fn hides(&self, name: &str) -> bool {
-        self.is_folder_hidden || !self.photos.is_empty() && self.photos.contains(&folded(name))
+        self.is_folder_hidden
+            || !self.photos.is_empty() && self.photos.contains(&folded(name))
+            || !name.is_ascii() && self.outlines.contains(&outline(name))
     }
+}
+
+/// What every code page keeps of a name: its digits and dots. Letters do not count, because the second byte of a
+/// Japanese character can look like one.
+fn outline(name: &str) -> String {
+    name.chars()
+        .filter(|c| c.is_ascii_digit() || *c == '.')
+        .collect()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_name_in_a_code_page_is_hidden() {
+        let mut hiding = Hiding::default();
+        hiding.add(b"[\xd4\xee\xf2\xee 1.jpg]\r\nhidden=yes\r\n");
+        let hidden = ["Фото 1.jpg", "Фото 2.jpg", "photo 1.jpg"].map(|name| hiding.hides(name));
+        assert_eq!(hidden, [true, false, false]);
+    }
 
     #[test]
     fn photos_and_folders_are_hidden_in_any_language() {

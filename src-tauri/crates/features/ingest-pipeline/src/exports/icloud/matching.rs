@@ -19,8 +19,8 @@ use super::details::{Details, Row, Rows};
 use super::names::{Names, stem};
 use super::{ByPath, PHOTOS, Unmatched, folder};
 use crate::export_parts::icloud_part;
-use crate::exports::{folded_name, has_extension};
 use crate::messages;
+use crate::paths::{folded_name, has_extension};
 use kinfolio_formats::endings::has_media_name;
 
 /// Writes into `infos` what the `lists` of each folder say about the `photos`, and notes the rows and files that stay

@@ -5,7 +5,7 @@
 use std::collections::HashMap;
 use std::path::{Path, PathBuf};
 
-use crate::exports::folded_name;
+use crate::paths::folded_name;
 
 /// An index of files by name. Keys and arguments are normalised names, as `folded_name` returns them.
 #[derive(Default)]
