@@ -231,10 +231,14 @@ fn an_index_that_is_behind_gives_no_photo_that_has_stopped_matching() {
     listed.sort_unstable();
     assert_eq!(listed, [&ids[2], &ids[4]]);
     assert_eq!(found["total"], 2);
-    // The owner also gets the hidden photo.
+    // The export leaves the hidden photo out too, and knows that it does.
     let to = home.folder("exported");
     let exported = home.json(["export", "tag:beach", "--to", to.to_str().unwrap()]);
-    assert_eq!(exported["exported"], 3, "{exported}");
+    assert_eq!(
+        [&exported["exported"], &exported["hidden_left_out"]],
+        [2, 1],
+        "{exported}"
+    );
     node.release("IndexFollower");
 }
 

@@ -254,7 +254,8 @@ fn a_pc_without_originals_gets_previews_from_the_backup_and_a_purge_deletes_them
         house::pass(Duration::from_millis(20));
         assert!(files_of(&again) > 0);
     }
-    house::settle();
+    // A PC that finds a deletion claimed by the other one tries again after ten seconds.
+    house::advance(seconds(30));
     assert_eq!(
         [&purged, &again, &format!("{again}-")].map(|name| files_of(name)),
         [0, 1, 1],

@@ -36,13 +36,22 @@ fn id_of(home: &Household, name: &str) -> String {
 
 #[test]
 fn the_answer_names_the_copies_that_are_still_shown() {
-    for (hidden, copy) in [("present.jpg", "mail.jpg"), ("mail.jpg", "present.jpg")] {
-        let (home, node) = with_copy();
-        let body = json!({ "ids": [id_of(&home, hidden)], "change": { "hidden": true } });
-        let done = node.client().send("POST", "/api/v1/edits", &body).is(200);
-        assert_eq!(done.json()["shown_copies"], json!([id_of(&home, copy)]));
-        home.finds("is:hidden", 1);
-    }
+    let (home, node) = with_copy();
+    let body = json!({ "ids": [id_of(&home, "present.jpg")], "change": { "hidden": true } });
+    let done = node.client().send("POST", "/api/v1/edits", &body).is(200);
+    assert_eq!(
+        done.json()["shown_copies"],
+        json!([id_of(&home, "mail.jpg")])
+    );
+    home.finds("is:hidden", 1);
+}
+
+#[test]
+fn hiding_a_copy_offers_its_original() {
+    let (home, _node) = with_copy();
+    home.json(["edit", "next.jpg", "--trash", "on"]);
+    let done = home.json(["edit", "mail.jpg", "--hide", "on"]);
+    assert_eq!(done["shown_copies"], json!([id_of(&home, "present.jpg")]));
 }
 
 #[test]

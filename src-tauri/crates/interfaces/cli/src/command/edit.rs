@@ -147,6 +147,8 @@ async fn hide_copies(api: &Api, done: EditsDone, output: &Output, yes: bool) -> 
     let more: EditsDone = api.post("/api/v1/edits", &body).await?;
     Ok(EditsDone {
         photos: done.photos + more.photos,
+        // What only resembles a copy is no copy of the photos that were named.
+        shown_copies: Vec::new(),
         ..more
     })
 }

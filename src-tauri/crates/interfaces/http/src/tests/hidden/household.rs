@@ -177,7 +177,7 @@ impl Household {
             .command(
                 "POST",
                 "imports",
-                json!({ "paths": paths, "albums": ["Holidays"] }),
+                json!({ "paths": paths, "albums": ["Holidays"], "unpack": false }),
             )
             .await;
         self.names.import = text(&import["id"]);
