@@ -15,6 +15,8 @@
     /** The text of the submit button, and its text while the action runs. */
     go: string;
     going?: string;
+    /** The text of the button that closes the dialog, if "Cancel" would mislead. */
+    decline?: string;
     disabled?: boolean;
     /** Called before `act`. Returns false if the input has to be corrected first. */
     ready?: () => boolean;
@@ -39,6 +41,7 @@
     wide = false,
     go,
     going = go,
+    decline,
     disabled,
     ready = () => true,
     act,
@@ -91,7 +94,7 @@
     <div class="end">
       {#if other}<div class="other">{@render other()}</div>{/if}
       <button class="button" type="button" onclick={onclose}
-        >{t(isUnstoppable ? 'app.close' : 'ask.cancel')}</button
+        >{isUnstoppable ? t('app.close') : (decline ?? t('ask.cancel'))}</button
       >
       <button class="button primary" data-testid="{name}-go" disabled={acting.busy || disabled}>
         {acting.busy ? going : go}

@@ -17,6 +17,7 @@
   name="hide-copies"
   title={t('hide.copies.title', { count: subject.count })}
   go={t('hide.go')}
+  decline={t('hide.copies.leave')}
   act={() => actions.hide(subject)}
   why={whyUnchanged}
   onclose={() => actions.dismiss()}

@@ -91,5 +91,7 @@
 
   .button {
     justify-self: end;
+    height: auto;
+    white-space: normal;
   }
 </style>

@@ -165,6 +165,10 @@
     </section>
 
     {#if !isMember && connection.backend.desktop}<StartOver />{/if}
+    {#if isMember && may('DELETE /api/v1/household/theft')}<Theft
+        {ledger}
+        oncredentials={() => (asking = 'credentials')}
+      />{/if}
     {#if ledger.access_paused && isMember && may('POST /api/v1/backup/resume-access')}<AccessPaused />{/if}
     {#if ledger.damage && may('GET /api/v1/damaged-files')}
       {#key ledger.damage.files}<DamagedFiles />{/key}
@@ -181,11 +185,6 @@
         testid="lost-file"
         text={aboutLostFile(file)}
       />{/each}
-
-    {#if isMember && may('DELETE /api/v1/household/theft')}<Theft
-        {ledger}
-        oncredentials={() => (asking = 'credentials')}
-      />{/if}
 
     <!-- Risks of losing photos come before the devices. -->
     {#each risks as risk (risk.kind)}

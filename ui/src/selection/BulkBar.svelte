@@ -195,6 +195,11 @@
     z-index: 6;
   }
 
+  /* The receipt of an import would cover the last items of the menu. */
+  header:has(:global([role='menu'])) {
+    z-index: 51;
+  }
+
   p {
     font-weight: 600;
     font-variant-numeric: tabular-nums;
