@@ -82,11 +82,12 @@ fn verifies(release: &Release, home: &Household) {
     let expected = [release.blocks, release.edits, stored.count() as u64];
     let told = ["blocks", "edits", "originals"].map(|name| verified[name].clone());
     assert_eq!(told, expected);
-    // The file in place is not at its old path.
+    // The file in place is not at its old path. The fifth release knows its disk, so there it is only away.
+    let missing = release.in_place.filter(|_| release.level < 5);
     let faults = verified["faults"].as_array().unwrap().iter();
     let places: Vec<_> = faults.map(|fault| fault["where"].clone()).collect();
-    assert_eq!(places, release.in_place.as_slice(), "{verified}");
-    assert_eq!(verified["ok"], release.in_place.is_none());
+    assert_eq!(places, missing.as_slice(), "{verified}");
+    assert_eq!(verified["ok"], missing.is_none());
 }
 
 /// Those of the files before that are not `kept` in these folders.
