@@ -47,6 +47,7 @@ mod proposal;
 mod provenance;
 mod shot;
 pub mod stacks;
+mod traces;
 mod tracks;
 mod trips;
 mod twins;

@@ -18,8 +18,7 @@ use kinfolio_formats::{folder_name, makers};
 
 use crate::camera_kinds::CameraKind;
 use crate::liking::liking;
-use crate::proposal::Card;
-use crate::provenance::Traces;
+use crate::traces::Traces;
 
 pub(crate) const MINUTE_MS: i64 = 60_000;
 pub(crate) const HOUR_MS: i64 = 60 * MINUTE_MS;
@@ -212,14 +211,6 @@ impl Shot {
     /// Whether it is a photo or a video, and not another file such as a PDF.
     pub(crate) fn is_media(&self) -> bool {
         self.kind != Kind::File
-    }
-
-    /// Whether a person has shown that they want this very photo, so that nothing may propose it for the trash.
-    pub(crate) fn is_chosen(&self) -> bool {
-        let is_answered = |card: Card| self.answer(card.topic("")).is_some();
-        self.is_marked
-            || self.is_cover
-            || !self.answers.is_empty() && (is_answered(Card::Copies) || is_answered(Card::Stacks))
     }
 
     pub(crate) fn pixels(&self) -> u64 {

@@ -14,8 +14,8 @@ use sha2::{Digest, Sha256};
 
 use super::*;
 use crate::camera_kinds::CameraKind;
-use crate::provenance::Traces;
 use crate::shot::{DAY_MS, Dating, HOUR_MS, MINUTE_MS};
+use crate::traces::Traces;
 
 const BERLIN: Position = Position {
     lat: 52.52,
