@@ -236,5 +236,5 @@ fn system_a_store_without_conditions_passes_without_a_vote_and_replaces_an_open_
         false
     );
     backs_up(&node, 2);
-    assert!(has_written("originals"));
+    assert!(has_written("sealed"));
 }
