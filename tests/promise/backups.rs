@@ -51,7 +51,11 @@ impl World {
             Mishap::NewDisk => self.move_to_new_disk(step),
         });
 
-        // What was missing is written again. Only a restart ends the report of a loss at once.
+        // What was missing is written again, by some devices only at their next start. The start after that one ends
+        // the report of the loss.
+        house::advance(NOTICE);
+        self.switch(|_| false);
+        self.switch(|_| true);
         house::advance(NOTICE);
         self.switch(|_| false);
         self.settle();

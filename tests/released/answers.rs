@@ -10,6 +10,17 @@ use crate::release::{Release, for_each_release};
 
 for_each_release!(system_command_output_keeps_all_released_fields);
 
+/// The commands to which a script has to add `--yes`, as the changelog says.
+const CONFIRMED: [&str; 7] = [
+    " purge ",
+    " devices recover",
+    " tags remove ",
+    " albums remove ",
+    " people remove ",
+    " fields remove ",
+    " password remove",
+];
+
 /// Fields of `released` that `today` lacks, or that hold something of another type.
 fn lost(at: &str, released: &Value, today: &Value) -> Vec<String> {
     match (released, today) {
@@ -49,7 +60,11 @@ fn system_command_output_keeps_all_released_fields(release: &Release) {
         let mut command = kinfolio();
         command.current_dir(home.folder(""));
         command.env("XDG_STATE_HOME", home.folder("state"));
-        let answer = ran(command.args(line.split(' ')).arg("--json"));
+        command.args(line.split(' ')).arg("--json");
+        if CONFIRMED.iter().any(|name| line.contains(name)) {
+            command.arg("--yes");
+        }
+        let answer = ran(&mut command);
         if answer.code.map(Value::from) == Some(step["code"].clone()) {
             faults.extend(lost(line, &step["output"], &answer.json()));
         } else {
