@@ -71,7 +71,7 @@ spec:
       containers:
         - name: kinfolio
           # Replace it with the name under which you pushed the image.
-          image: kinfolio:0.5.0
+          image: kinfolio:0.6.0
           args: [serve, --api, "0.0.0.0:8787", --web-token-file, /run/secrets/token/token]
           env:
             - name: KINFOLIO_DEVICE
