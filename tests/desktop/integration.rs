@@ -240,7 +240,13 @@ fn with_the_window_closed_a_backup_that_has_been_missing_for_days_causes_one_not
     fs::create_dir(&backup)?;
     for words in [
         &["init", "--name", "Home"][..],
-        &["household", "--encrypt-bucket", "no", "--bucket", backup.to_str().unwrap()],
+        &[
+            "household",
+            "--encrypt-bucket",
+            "no",
+            "--bucket",
+            backup.to_str().unwrap(),
+        ],
         &["import", photos[0].to_str().unwrap()],
     ] {
         let mut five_days_ago = desktop.program("kinfolio")?;

@@ -223,7 +223,11 @@ fn a_phone_is_asked_again_for_a_photo_whose_only_copy_is_gone() {
         .succeeded();
     assert_eq!(answers(&phone, &id, sha1), [false; 4]);
     house::settle();
-    assert_eq!(synced(&phone, "SyncResetV1"), None, "the app never had it on its list");
+    assert_eq!(
+        synced(&phone, "SyncResetV1"),
+        None,
+        "the app never had it on its list"
+    );
 
     assert!(send(&phone));
     assert_eq!(answers(&phone, &id, sha1), [true; 4]);

@@ -135,7 +135,13 @@ fn backup_credentials_are_entered_on_the_second_pc(kind: Kind) -> Result<(), Fai
     let emulator = Emulator::start(Cloud::Azure);
     let first = Household::found();
     let _node = first.serve_with(emulator.variables());
-    first.json(["household", "--encrypt-bucket", "no", "--bucket", &emulator.url("home")]);
+    first.json([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        &emulator.url("home"),
+    ]);
     let german = Preferences {
         german: true,
         dark: false,
@@ -159,7 +165,13 @@ fn a_library_is_restored_from_a_cloud_on_the_welcome_page() -> Result<(), Failur
     let emulator = Emulator::start(Cloud::S3);
     let lost = library_of(2);
     let node = lost.serve_with(emulator.variables());
-    lost.json(["household", "--encrypt-bucket", "no", "--bucket", &emulator.url("home")]);
+    lost.json([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        &emulator.url("home"),
+    ]);
     eventually("the backup has all", || {
         let told = &lost.ask_node("/api/v1/tasks")["bucket"];
         (told["originals"] == 2 && told["blocks_behind"] == 0).then_some(())
@@ -208,7 +220,13 @@ pub(crate) fn restore(page: &Page, backup: &Path, key: &str, answer: &str) -> Re
 fn a_spare_pc_only_looks_at_the_backup_until_it_starts_over() -> Result<(), Failure> {
     let home = library_of(2);
     let disk = other_disk();
-    home.json(["household", "--encrypt-bucket", "no", "--bucket", &disk.path().to_string_lossy()]);
+    home.json([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        &disk.path().to_string_lossy(),
+    ]);
     let node = home.serve();
     let session = UiSession::at_a_new_window(Preferences::default())?;
     let page = &session.page;
@@ -248,7 +266,13 @@ fn segments(backup: &Path) -> Result<Vec<PathBuf>, Failure> {
 fn after_a_restore_with_a_gap_links_and_phones_wait_for_a_person() -> Result<(), Failure> {
     let home = library_of(2);
     let disk = other_disk();
-    home.json(["household", "--encrypt-bucket", "no", "--bucket", &disk.path().to_string_lossy()]);
+    home.json([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        &disk.path().to_string_lossy(),
+    ]);
     let node = home.serve();
     home.json(["tokens", "add", "Frame", "--scope", "read"]);
     let session = UiSession::at_a_new_window(Preferences::default())?;
@@ -296,7 +320,13 @@ fn a_check_says_when_the_backup_was_last_seen_and_what_to_do_with_an_empty_file(
     let card = home.folder("photos");
     fs::create_dir_all(&backup)?;
     fs::write(card.join("IMG_0007.JPG"), "")?;
-    home.json(["household", "--encrypt-bucket", "no", "--bucket", &backup.to_string_lossy()]);
+    home.json([
+        "household",
+        "--encrypt-bucket",
+        "no",
+        "--bucket",
+        &backup.to_string_lossy(),
+    ]);
     let session = UiSession::at(Kind::Window, home, Preferences::default())?;
     let page = &session.page;
     until_said(page, "ledger-line", "safe and backed up")?;

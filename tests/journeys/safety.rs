@@ -24,7 +24,13 @@ fn two_pcs(backup: Option<&TempDir>) -> [Household; 2] {
     let here = Household::found();
     let first = here.serve();
     if let Some(backup) = backup {
-        here.json(["household", "--encrypt-bucket", "no", "--bucket", &backup.path().to_string_lossy()]);
+        here.json([
+            "household",
+            "--encrypt-bucket",
+            "no",
+            "--bucket",
+            &backup.path().to_string_lossy(),
+        ]);
     }
     let laptop = here.joined("Laptop");
     let second = laptop.serve();

@@ -66,7 +66,10 @@ fn starting_over_touches_neither_the_backup_nor_the_familys_folder() -> Result<(
     let pc = Household::found();
     let folder = pc.sample("photos", 2);
     let disk = other_disk();
-    ran(pc.command(["household", "--encrypt-bucket", "no", "--bucket"]).arg(disk.path())).succeeded();
+    ran(pc
+        .command(["household", "--encrypt-bucket", "no", "--bucket"])
+        .arg(disk.path()))
+    .succeeded();
     ran(pc
         .command(["import", "--in-place", "--follow"])
         .arg(&folder))

@@ -85,7 +85,10 @@ fn a_card_or_a_stick_at_the_letter_of_the_backup_disk_is_not_offered_as_its_succ
         assert!(!other.root().join("Kinfolio Backup").exists());
 
         // Somebody who does mean it can say so.
-        family.pc.run(["household", "--replace-disk", "--yes"]).succeeded();
+        family
+            .pc
+            .run(["household", "--replace-disk", "--yes"])
+            .succeeded();
         wait();
         family.is_calm(PHOTOS);
         assert!(other.root().join("Kinfolio Backup").is_dir());

@@ -55,7 +55,8 @@ pub(super) async fn before_placing(
 ) -> Result<()> {
     // The API says what is wrong with a placement, so there is nothing to confirm.
     let is_wrong = |placement: &String| placement.parse::<Placement>().is_err();
-    if placements.values().any(is_wrong) || placements.values().all(|placement| placement == "all") {
+    if placements.values().any(is_wrong) || placements.values().all(|placement| placement == "all")
+    {
         return Ok(());
     }
     let mut told = false;

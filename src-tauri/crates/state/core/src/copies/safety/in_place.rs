@@ -54,7 +54,9 @@ impl FoldersInPlace {
     pub(crate) fn shared_disk(&self) -> Option<SharedDisk> {
         let has = |relation| self.own.values().any(|own| *own == Some(relation));
         let unknown = has(DiskRelation::Unknown).then_some(SharedDisk::Unknown);
-        has(DiskRelation::Same).then_some(SharedDisk::Folders).or(unknown)
+        has(DiskRelation::Same)
+            .then_some(SharedDisk::Folders)
+            .or(unknown)
     }
 
     /// Whether an original would be backed up if its file in `folder` were all that this device had of it. This is
@@ -116,7 +118,8 @@ fn relation(status: &Status, backup: &Path, known_backup: &dyn KnownBackup) -> D
     // Compare with the root as people spell it too, because the backup's path is spelled that way. The canonical root
     // of a disk on Windows is not.
     let root = status.folder.spelled_root();
-    let is_below_root = backup.starts_with(&disk.root) || root.is_some_and(|root| backup.starts_with(root));
+    let is_below_root =
+        backup.starts_with(&disk.root) || root.is_some_and(|root| backup.starts_with(root));
     let is_connected = !matches!(status.location, Location::NoDisk | Location::Hanging);
     // Two partitions of an external disk look like two disks once it is unplugged, so the last comparison is kept.
     let was_beside = known_backup.is_beside(status.folder.id);
@@ -131,5 +134,9 @@ fn relation(status: &Status, backup: &Path, known_backup: &dyn KnownBackup) -> D
         (true, true) | (false, false) => was_beside || is_below_root,
         _ => was_beside,
     };
-    if is_same { DiskRelation::Same } else { DiskRelation::Apart }
+    if is_same {
+        DiskRelation::Same
+    } else {
+        DiskRelation::Apart
+    }
 }
