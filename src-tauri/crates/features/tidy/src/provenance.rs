@@ -144,7 +144,7 @@ impl Shot {
         if !self.is_other_shot_than(best) {
             return self.is_made_from(best);
         }
-        // Whoever has put only this shot into an album has chosen it, and would find another picture there.
+        // A shot that is in an album without `best` was chosen for it, and must not be replaced there.
         let is_picked = self.albums.iter().any(|album| !best.albums.contains(album));
         !is_picked && (best.has_cameras_pixels() || !self.has_cameras_pixels())
     }
