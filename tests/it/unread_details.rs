@@ -77,6 +77,36 @@ fn two_sidecars_that_contradict_each_other_were_read() {
 }
 
 #[test]
+fn a_caption_that_another_source_overrules_is_kept_in_the_history() {
+    let ([(home, node), _laptop], folder) = with_safe_folder();
+    let about = |name: &str| {
+        let about = json!({ "title": name, "photoTakenTime": { "timestamp": "1563105600" }, "description": "From Google" });
+        put(
+            &folder.join(format!("{name}.json")),
+            about.to_string().as_bytes(),
+        );
+    };
+    about("a.png");
+    import_and_expect_yes(&home, &folder);
+    let notes = "[a.png]\r\ncaption=From Picasa\r\n[b.png]\r\ncaption=From Picasa\r\n";
+    put(&folder.join(".picasa.ini"), notes.as_bytes());
+    expect_no(&home, &folder);
+    put(&folder.join("b.png"), &picture(2));
+    about("b.png");
+    import_and_expect_yes(&home, &folder);
+
+    let found = home.json(["search", "\"From Google\""]);
+    let photos = found["photos"].as_array().unwrap();
+    assert_eq!(photos.len(), 2);
+    for photo in photos {
+        let id = photo["id"].as_str().unwrap();
+        let history = node.client().get(&format!("/api/v1/photos/{id}/history"));
+        let history = history.is(200).json().to_string();
+        assert!(history.contains("From Picasa"), "{history}");
+    }
+}
+
+#[test]
 fn the_json_of_a_takeout_counts_without_its_photo_beside_it() {
     let [(home, _node), _laptop] = Household::two();
     let [first, second] = ["first", "second"].map(|part| home.folder(part));

@@ -145,6 +145,18 @@ impl MetadataMerger {
         });
     }
 
+    /// Collects the captions that another source of the same file takes precedence over. They come after the caption
+    /// that counts, so they are recorded as differing values and do not show.
+    pub(crate) fn note_overruled(&mut self, id: FileHash, path: &str, captions: Vec<String>) {
+        for caption in captions {
+            let change = PhotoChange {
+                caption: Some(caption),
+                ..PhotoChange::default()
+            };
+            self.note(id, path.to_owned(), change, &[]);
+        }
+    }
+
     /// Whether enough photos wait to write them.
     pub(crate) fn is_due(&self) -> bool {
         self.waiting.len() >= WAITING_MAX

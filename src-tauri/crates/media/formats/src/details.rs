@@ -58,6 +58,9 @@ pub struct Described {
     pub people: Vec<String>,
     /// A caption of at most `limits::CAPTION_CHARS_MAX` characters.
     pub caption: Option<String>,
+    /// The captions from Takeout's JSON and Picasa's notes that `caption` takes precedence over. The library stores the
+    /// file and its XMP sidecar whole, but not these sources, so their captions have to be kept in the photo's history.
+    pub overruled_captions: Vec<String>,
     /// The title. One that comes without a caption becomes the caption, as in versions before bbfd3aa.
     pub title: Option<String>,
     /// The names of the place that a person typed, from the smallest to the largest.
@@ -110,6 +113,8 @@ pub struct Account {
     /// Names of people.
     pub people: Vec<String>,
     pub(crate) caption: Option<String>,
+    /// The caption in Picasa's notes, which share this account with Takeout's JSON.
+    pub(crate) picasa_caption: Option<String>,
     /// The title.
     pub title: Option<String>,
     /// The name of a place, as somebody typed it.
@@ -245,8 +250,12 @@ impl DetailSources {
 
     /// Combines all sources.
     pub fn united(self) -> Described {
+        let listed = [&self.takeout.caption, &self.takeout.picasa_caption];
+        let mut overruled_captions =
+            words::distinct(listed.into_iter().flatten().cloned().collect());
         let all = self.sidecar.or(self.embedded).or(self.takeout);
         let caption = all.caption_or_title().cloned();
+        overruled_captions.retain(|other| Some(other) != caption.as_ref() && !all.removed.caption);
         let mut tags = words::united_tags(all.tags, all.keywords);
         tags.retain(|tag| !all.people_tags.contains(tag));
         Described {
@@ -256,6 +265,7 @@ impl DetailSources {
             // Windows writes the same text into both.
             title: all.title.filter(|title| Some(title) != caption.as_ref()),
             caption,
+            overruled_captions,
             typed_place: all.typed_place,
             rating: all.rating,
             favorite: all.favorite,

@@ -108,6 +108,10 @@ impl SidecarDetails {
         self.details.takeout.albums.extend(album.map(str::to_owned));
         if let Some(notes) = picasa {
             self.details.takeout = std::mem::take(&mut self.details.takeout).or(notes.clone());
+            self.details
+                .takeout
+                .picasa_caption
+                .clone_from(&notes.caption);
         }
     }
 

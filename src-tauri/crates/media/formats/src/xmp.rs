@@ -309,6 +309,7 @@ fn account(xmp: &Properties) -> Account {
         .filter_map(|tag| words::tag(tag.split('/')));
     let people_tags = words::distinct(people_tags.collect());
     Account {
+        picasa_caption: None,
         tags: words::distinct(tags.into_iter().chain(paths).collect()),
         keywords: words::distinct(subjects.chain(windows).collect()),
         albums: words::distinct(albums.filter_map(words::name).collect()),

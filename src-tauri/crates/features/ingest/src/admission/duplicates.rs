@@ -331,15 +331,16 @@ impl Admission {
         let duplicate = look.await?;
         if duplicate.may_change {
             self.details.folders.note(id, folder);
-            let described = self.policy.restrict_albums(&self.ingest, described)?;
+            let mut described = self.policy.restrict_albums(&self.ingest, described)?;
             self.details
                 .arrangements
                 .note(id, false, &described.album_places);
             self.note_undefined(&described);
+            let overruled = std::mem::take(&mut described.overruled_captions);
             let change = change_of(&self.ingest, described);
-            self.details
-                .merger
-                .note(id, path, change, &self.policy.albums);
+            let merger = &mut self.details.merger;
+            merger.note(id, path.clone(), change, &self.policy.albums);
+            merger.note_overruled(id, &path, overruled);
         }
         if duplicate.is_further_source {
             self.details.delivered.push(id);

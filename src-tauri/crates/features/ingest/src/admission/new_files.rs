@@ -30,6 +30,8 @@ struct RecordPlan {
     album_places: Vec<AlbumMembership>,
     /// The rotation and crop from its sidecar.
     adjustments: Option<Adjustments>,
+    /// The captions that the record's caption takes precedence over, and the file's name for the receipt.
+    overruled: (String, Vec<String>),
 }
 
 impl Admission {
@@ -88,6 +90,8 @@ impl Admission {
         let policy = &self.policy;
         let album_places = std::mem::take(&mut file.described.album_places);
         let adjustments = file.described.adjustments;
+        let captions = std::mem::take(&mut file.described.overruled_captions);
+        let overruled = (file.name.clone(), captions);
         let uploader = policy.origin.uploader();
         let source = ImportSource {
             import: policy.import,
@@ -110,6 +114,7 @@ impl Admission {
             is_hidden_by_file,
             album_places,
             adjustments,
+            overruled,
         };
         Ok((plan, warnings))
     }
@@ -153,6 +158,8 @@ impl Admission {
             };
             self.details.merger.note(id, String::new(), adjusted, &[]);
         }
+        let (name, captions) = plan.overruled;
+        self.details.merger.note_overruled(id, &name, captions);
         let added = LibraryEdit::PhotoAdded(Box::new(plan.record));
         let payload = added.encode_on(self.policy.import_context());
         self.batch.push(id, payload, Instant::now());

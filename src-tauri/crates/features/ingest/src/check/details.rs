@@ -17,9 +17,10 @@ use crate::{Ingest, messages};
 pub(super) fn unread(
     ingest: &Ingest,
     id: FileHash,
-    described: Described,
+    mut described: Described,
 ) -> Result<Option<Message>> {
     let has_sidecar = described.sidecar.is_some();
+    let overruled = std::mem::take(&mut described.overruled_captions);
     let change = change_of(ingest, described);
     let view = ingest.projection().view();
     if !view.contains(&id)? {
@@ -28,6 +29,7 @@ pub(super) fn unread(
     }
     let mut merger = MetadataMerger::default();
     merger.note(id, String::new(), change, &[]);
+    merger.note_overruled(id, "", overruled);
     let merged = merger.edits(&view, edit_context())?;
     if !merged.edits.is_empty() {
         return Ok(Some(messages::DETAILS_UNREAD.into()));

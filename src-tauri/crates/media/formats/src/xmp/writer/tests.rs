@@ -297,6 +297,7 @@ fn exiftool_reads_the_same_values() {
             .collect::<Vec<_>>()
     };
     let facts = Described {
+        overruled_captions: Vec::new(),
         title: None,
         typed_place: None,
         adjustments: None,
