@@ -115,11 +115,11 @@ fn an_idle_household_with_one_pc_off_makes_at_most_1500_requests_a_day() {
 }
 
 #[test]
-fn a_single_idle_pc_makes_at_most_400_requests_a_day() {
+fn a_single_idle_pc_makes_at_most_350_requests_a_day() {
     let store = Store::start(Provider::Backblaze);
     let _pc = backed_up(&store, "yes");
     let requests = requests_in(&store, 24);
-    assert!((1..=400).contains(&requests), "{requests}");
+    assert!((1..=350).contains(&requests), "{requests}");
 }
 
 #[test]

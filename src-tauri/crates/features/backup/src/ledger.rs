@@ -312,6 +312,9 @@ async fn store_ranges(
     progress: &mut LedgerProgress,
 ) -> Result<Outcome> {
     let ranges = progress.switch_to(backup, store);
+    // With nothing new to store, there is no race to lose. A cloud would count the request for the next segment.
+    let is_idle = progress.compared_tip.is_none()
+        && (progress.position).is_some_and(|known| known.next > backup.node().tip().height);
     // The position is taken out, so that it is searched for again after any error.
     let mut position = match progress.position.take() {
         Some(position) => position,
@@ -341,7 +344,7 @@ async fn store_ranges(
             continue;
         }
         // The device that was faster the last time may be so again, so its segment is looked for first.
-        let theirs = if position.lost_race {
+        let theirs = if position.lost_race && !is_idle {
             progress.read(store, range, position.number).await?
         } else {
             None
