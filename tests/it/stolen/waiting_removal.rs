@@ -126,6 +126,35 @@ fn a_purge_by_a_stolen_laptop_deletes_nothing_after_the_report() {
 }
 
 #[test]
+fn work_by_a_stolen_laptop_does_not_bring_back_a_purged_photo() {
+    let mut three = Three::found();
+    start_backup(&three.homes[0], "backup", "yes");
+    add(&three.homes[0], 1);
+    house::settle();
+    let found = three.homes[0].json(["search", ""]);
+    let photo = found["photos"][0]["id"].as_str().unwrap();
+    three.kill(1);
+    three.kill(2);
+    house::advance(seconds(30));
+    let _ = three.homes[0].run(STOLEN).exited(3);
+    three.homes[0].json(["edit", photo, "--trash", "on"]);
+    three.homes[0].json(["purge", photo, "--yes"]);
+
+    three.kill(0);
+    three.start(1);
+    three.homes[1].json(["edit", photo, "--add-album", "Lake"]);
+    house::advance(seconds(30));
+    three.kill(1);
+    three.start(0);
+    house::advance(seconds(120));
+    three.start(2);
+    shows(&three.homes[0], THEFT, "removing", false);
+    house::advance(seconds(120));
+    three.homes[0].finds("", 0);
+    three.homes[0].finds("is:trashed", 0);
+}
+
+#[test]
 fn a_stolen_laptop_that_recovers_the_household_cannot_delete_originals_here() {
     let (three, _) = three_with_a_purge_by_the_thief(true);
     three.homes[0].finds("is:trashed", 1);

@@ -73,17 +73,19 @@ pub async fn take<S: Source>(
             wanted.push((*range, name));
         }
     }
-    apply_reports(gate, source, wanted).await?;
+    let stolen = apply_reports(gate, source, wanted).await?;
     let mut taken = 0;
     // Devices build on each other's edits, so a bundle that has to wait in one pass may be taken in the next.
     loop {
         let before = taken;
         // The devices with a bundle that has to wait. Their later bundles are skipped in this pass.
         let mut blocked_devices = BTreeSet::new();
-        for ((range, name), finding) in listing
-            .iter_mut()
-            .filter(|(_, finding)| **finding == Finding::Open)
-        {
+        let open = listing.iter_mut();
+        let mut open = Vec::from_iter(open.filter(|(_, finding)| **finding == Finding::Open));
+        // A thief's edit is judged on top of all the family's work. It may look harmless only as long as this device
+        // does not know that the family has trashed its photo.
+        open.sort_by_key(|((range, _), _)| stolen.contains(&range.author.device));
+        for ((range, name), finding) in open {
             if blocked_devices.contains(&range.author.device)
                 || !is_wanted(range, holding(*range).await?)
             {
@@ -116,14 +118,15 @@ pub async fn take<S: Source>(
 
 /// Gives the gate the reports in all these bundles before any bundle is checked. One device may report the theft of
 /// another device whose bundles come first in the listing, as when a restored PC finds both in the backup.
+/// Returns the stolen devices, if there are bundles of several devices.
 async fn apply_reports<S: Source>(
     gate: &mut Gate,
     source: &S,
     bundles: Vec<(EditRange, &S::Name)>,
-) -> Result<()> {
+) -> Result<BTreeSet<DeviceId>> {
     let devices = BTreeSet::from_iter(bundles.iter().map(|(range, _)| range.author.device));
     if devices.len() < 2 {
-        return Ok(());
+        return Ok(BTreeSet::new());
     }
     for (range, name) in bundles {
         let bytes = source.read(range, name).await?.unwrap_or_default();
@@ -134,7 +137,7 @@ async fn apply_reports<S: Source>(
             gate.apply_reports(batch)?;
         }
     }
-    gate.expect_batches_of(&devices)
+    gate.expect_batches_of(devices)
 }
 
 /// Whether the gate lets all batches of a bundle pass. A stolen device's bundle that does not pass stays where it is,

@@ -10,6 +10,7 @@ use std::collections::BTreeSet;
 
 use bytes::Bytes;
 use kinfolio_catalog::{DeviceId, LibraryEdit, Source, View};
+use kinfolio_environment::threads::block_in_place;
 use kinfolio_node::{Batch, Payload, Summary};
 
 use super::{Cause, Gate, Passed, holding};
@@ -107,10 +108,13 @@ impl Gate {
         if standings.has(self.here, signer, true) && payloads.iter().any(is_report) {
             return Ok(false);
         }
+        let source = Source::of(Summary::of(batch));
+        if self.touches_purged(&source, &payloads)? {
+            return Ok(false);
+        }
         if !self.may_expose(&Cause::Outsider, &payloads)? {
             return Ok(true);
         }
-        let source = Source::of(Summary::of(batch));
         let (exposed, after) = self
             .forbidden_exposures(&Cause::Outsider, &source, &payloads)
             .await?;
@@ -120,15 +124,29 @@ impl Gate {
         Ok(exposed.is_empty())
     }
 
+    /// Whether these edits change a purged photo. That exposes nothing yet, but work wins over a purge once it is
+    /// decided. So a thief who adds a photo to a shared album would bring it there, although the family has purged it.
+    fn touches_purged(&self, source: &Source, payloads: &[Bytes]) -> Result<bool> {
+        let (_, changed) = block_in_place(|| self.view.after(source, payloads))?;
+        for id in &changed {
+            if self.view.contains(id)? && !self.view.contains_unpurged(id)? {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
     /// Announces whose batches will be checked. If one of these devices is stolen, the batches of trusted devices are
     /// applied to the view too. For example, a restored PC gets both the family's hiding of a photo and the thief's
-    /// unhiding, and has to check the unhiding on top of the hiding.
-    pub(crate) fn expect_batches_of(&mut self, devices: &BTreeSet<DeviceId>) -> Result<()> {
+    /// unhiding, and has to check the unhiding on top of the hiding. Returns the stolen devices.
+    pub(crate) fn expect_batches_of(
+        &mut self,
+        mut devices: BTreeSet<DeviceId>,
+    ) -> Result<BTreeSet<DeviceId>> {
         let standings = self.view.standings()?;
-        self.expects_stolen_device = devices
-            .iter()
-            .any(|device| standings.theft_of(*device).is_some());
-        Ok(())
+        devices.retain(|device| standings.theft_of(*device).is_some());
+        self.expects_stolen_device = !devices.is_empty();
+        Ok(devices)
     }
 
     /// Applies the reports of thefts and removals in `batch` to the view, so that further batches are checked as if the
