@@ -38,6 +38,14 @@ impl Backup {
         }
     }
 
+    /// Fills a file of the ledger and its spare with zeros, as a failed copy leaves them.
+    fn overwrite(&self, name: &Path) {
+        for folder in ["", "spare"] {
+            let path = self.folder.join(folder).join(name);
+            fs::write(&path, vec![0; fs::read(&path).unwrap().len()]).unwrap();
+        }
+    }
+
     /// The names of the first branch's segments, in order.
     fn first_branch(&self) -> Vec<PathBuf> {
         let files = self.files().into_iter();
@@ -192,4 +200,36 @@ fn a_check_without_a_running_pc_notices_that_the_ledger_is_gone() {
     on(&pc, |_| ());
     assert!(may_delete());
     backup.brings_back("album:Lake");
+}
+
+#[test]
+fn a_file_of_the_ledger_that_is_overwritten_while_the_pc_runs_is_written_again() {
+    let (pc, backup) = restored_with_new_disk(1);
+    let node = pc.serve_unfound([]);
+    look();
+    node.hold("Rehearsing");
+    backup.overwrite(&backup.first_branch()[0]);
+    look();
+    assert_ne!(ledger(&pc)["summary"]["tone"], "good");
+    node.release("Rehearsing");
+    look();
+    assert_eq!(ledger(&pc)["summary"]["tone"], "good");
+    backup.brings_back("album:Lake tag:later");
+}
+
+#[test]
+fn the_status_of_a_pc_that_is_off_is_about_the_disk_as_it_is_now() {
+    let damages: [fn(&Backup); 2] = [
+        |backup| backup.overwrite(&backup.first_branch()[0]),
+        |backup| {
+            fs::remove_dir_all(&backup.folder).unwrap();
+            fs::create_dir(&backup.folder).unwrap();
+        },
+    ];
+    for damage in damages {
+        let (pc, backup) = restored_with_new_disk(1);
+        assert_eq!(pc.json(["status"])["safety"]["safe"], 1);
+        damage(&backup);
+        assert_eq!(pc.json(["status"])["safety"]["safe"], 0);
+    }
 }

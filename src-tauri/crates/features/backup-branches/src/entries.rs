@@ -160,6 +160,14 @@ impl Entries {
     }
 }
 
+/// Whether `bytes` are an entry of the list that `file` belongs to.
+pub fn is_intact_entry(file: LedgerFile<'_>, bytes: &[u8]) -> bool {
+    match file {
+        LedgerFile::Fork(_) => serde_json::from_slice::<Fork>(bytes).is_ok(),
+        _ => serde_json::from_slice::<Entry>(bytes).is_ok(),
+    }
+}
+
 /// Reads the entries about epochs, up to the first that is missing. Forks are not read.
 pub async fn read_epoch_entries(store: &BackupStore) -> Result<Entries> {
     let mut entries = Entries::default();

@@ -27,7 +27,7 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_node::{EpochAuthor, EpochId, EpochStart, Height, HouseholdId, Node};
 
 pub use entries::{
-    Entries, Entry, EntryKind, Fork, create_entry, encode_entry, epoch_entries_at,
+    Entries, Entry, EntryKind, Fork, create_entry, encode_entry, epoch_entries_at, is_intact_entry,
     read_epoch_entries, record_forks,
 };
 pub use error::{AWAY_PAUSE_MAX, as_store_error, store_error};

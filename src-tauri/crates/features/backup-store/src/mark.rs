@@ -11,6 +11,7 @@
 //! household has chosen the backup.
 
 use std::sync::Arc;
+use std::time::SystemTime;
 
 use bytes::Bytes;
 use kinfolio_environment::threads::block_in_place;
@@ -125,20 +126,16 @@ impl BackupStore {
         }
     }
 
-    /// Those of `files` that are missing or empty in the backup's folder. Their spares do not count. Only the folder's
-    /// directories are read, and a cloud is not asked at all.
-    pub fn absent_from_folder<'a>(&self, mut files: Vec<LedgerFile<'a>>) -> Vec<LedgerFile<'a>> {
-        let Some(folder) = &self.folder else {
-            return Vec::new();
-        };
-        block_in_place(|| {
-            files.retain(|file| {
-                let path = folder.join(self.stored_name(&file.path()).as_ref());
-                !path.metadata().is_ok_and(|found| found.len() > 0)
-                    && !path.with_extension(OWN).exists()
-            });
+    /// When a file of the ledger was last written, by the clock of the folder's disk. `None` if it is missing or empty,
+    /// and for a cloud. Its spare does not count, and its content is not read.
+    pub fn written_at(&self, file: LedgerFile<'_>) -> Option<SystemTime> {
+        let name = self.stored_name(&file.path());
+        let path = self.folder.as_ref()?.join(name.as_ref());
+        let found = block_in_place(|| {
+            let whole = path.metadata().ok().filter(|found| found.len() > 0);
+            whole.or_else(|| path.with_extension(OWN).metadata().ok())
         });
-        files
+        found?.modified().ok()
     }
 
     /// Checks that the folder exists and still matches its guard. Without this check, a write would create the backup's

@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
+use std::time::SystemTime;
 
 use kinfolio_backup_branches::{BranchRange, Fork};
 use kinfolio_core::error::Result;
@@ -59,6 +60,9 @@ pub(crate) struct BackupKnowledge {
     /// For each branch that this device's chain has left: the last block that the chain has of it, and the number of
     /// segments up to that block.
     segments: BTreeMap<String, (Option<Height>, u64)>,
+    /// In a folder, the files of the ledger that were written before this time were found intact. The time is by the
+    /// disk's clock, which in a NAS can differ from this device's.
+    pub(crate) intact_before: Option<SystemTime>,
     /// The id that the operating system gave the backup's disk when it was last opened.
     pub(crate) disk: Option<String>,
 }

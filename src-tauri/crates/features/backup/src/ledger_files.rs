@@ -1,15 +1,18 @@
-//! Notices that files of the ledger are missing in the backup, without reading them. This device's own chain says which
+//! Notices that files of the ledger are missing in the backup, or were overwritten. This device's own chain says which
 //! files a restore needs: the segments of every branch that leads to its tip, and the entries that list the branches.
 //!
 //! For example, a household was restored once, and its new disk loses the segment with the history from before. The
 //! newest segment is still there and the backup looks up to date, but a restore would find no album.
 //!
 //! `checking` looks for all segments in its listing whenever the backup is opened. Other programs can change a folder
-//! at any time, so [`FindingGaps`] also goes round the files there. `rehearsal` writes again what is missing, and the
-//! backup makes no photo safe until then. Lost segments at the very end are left to `ledger`.
+//! at any time, so [`FindingGaps`] also goes round the files there, and reads those that were written since its last
+//! pass. `rehearsal` writes again what is missing or damaged, and the backup makes no photo safe until then. Lost
+//! segments at the very end are left to `ledger`.
 
-use kinfolio_backup_branches::segments::{exists, intact_copies, last_where};
-use kinfolio_backup_branches::{BranchRange, Entries, store_error};
+use std::time::SystemTime;
+
+use kinfolio_backup_branches::segments::{decode, exists, intact_copies, last_where};
+use kinfolio_backup_branches::{BranchRange, Entries, is_intact_entry, store_error};
 use kinfolio_backup_store::{BackupStore, Inventory, LedgerFile, StoredCopy};
 use kinfolio_core::error::Result;
 use kinfolio_core::tasks::power;
@@ -52,8 +55,11 @@ pub(crate) async fn look_now(backup: &Backup) -> Result<()> {
         let saved = saved_progress(backup, &store, &range);
         needed.extend(saved.map(|saved| (range.folder(), saved.last_segment + 1)));
     }
-    let absent = store.absent_from_folder(files(&needed).collect());
-    confirm(backup, &store, absent).await.map(drop)
+    let begun = newest_time(&store, &needed);
+    if confirm(backup, &store, touched(backup, &store, files(&needed))).await? {
+        finish_pass(backup, &store, begun)?;
+    }
+    Ok(())
 }
 
 /// The worker that looks for the ledger's files in a connected folder, some in each round.
@@ -61,6 +67,10 @@ pub(crate) async fn look_now(backup: &Backup) -> Result<()> {
 pub(crate) struct FindingGaps {
     /// How many segments it has looked for since it began with the first.
     passed: usize,
+    /// The disk's time when it began with the first.
+    begun: Option<SystemTime>,
+    /// The count of disk changes at that moment. A pass over one disk says nothing about the next disk.
+    disk_changes: u64,
     /// The entries in the backup, and the count of disk changes and the number of ranges at which they were read.
     entries: Option<((u64, usize), Entries)>,
 }
@@ -107,19 +117,54 @@ impl FindingGaps {
             entries.read_new(store, false).await?;
             self.entries = Some((state, entries));
         }
+        if self.passed == 0 || self.disk_changes != state.0 {
+            (self.passed, self.disk_changes) = (0, state.0);
+            self.begun = newest_time(store, &needed);
+        }
         let mut wanted = Vec::from_iter(files(&needed).skip(self.passed).take(SEGMENTS_PER_ROUND));
-        self.passed = match wanted.len() {
-            SEGMENTS_PER_ROUND => self.passed + SEGMENTS_PER_ROUND,
-            _ => 0,
-        };
+        let is_last = wanted.len() < SEGMENTS_PER_ROUND;
         if let Some((_, entries)) = &self.entries {
             for file in entries.files() {
                 wanted.push(file);
             }
         }
-        confirm(backup, store, store.absent_from_folder(wanted)).await?;
+        let passed = std::mem::take(&mut self.passed);
+        match confirm(backup, store, touched(backup, store, wanted)).await? {
+            true if is_last => finish_pass(backup, store, self.begun)?,
+            true => self.passed = passed + SEGMENTS_PER_ROUND,
+            false => {}
+        }
         Ok(())
     }
+}
+
+/// When the newest segment was written. Whatever another program overwrites from now on has that time or a later one.
+fn newest_time(store: &BackupStore, needed: &[Needed]) -> Option<SystemTime> {
+    let (folder, count) = needed.last()?;
+    store.written_at(LedgerFile::Segment(
+        folder.as_deref(),
+        count.checked_sub(1)?,
+    ))
+}
+
+/// Those of `files` that are missing in the folder, or were written since the last pass over all files began.
+fn touched<'a>(
+    backup: &Backup,
+    store: &BackupStore,
+    files: impl IntoIterator<Item = LedgerFile<'a>>,
+) -> Vec<LedgerFile<'a>> {
+    let known = backup.connection().knowledge.of(&store.to_string());
+    let is_touched = |file: &LedgerFile<'_>| match (store.written_at(*file), known.intact_before) {
+        (Some(written), Some(intact_before)) => written >= intact_before,
+        _ => true,
+    };
+    files.into_iter().filter(is_touched).collect()
+}
+
+/// Saves that a pass over all files, which began at this time of the disk, has found each of them or its spare intact.
+fn finish_pass(backup: &Backup, store: &BackupStore, begun: Option<SystemTime>) -> Result<()> {
+    let knowledge = &backup.connection().knowledge;
+    knowledge.update(&store.to_string(), |known| known.intact_before = begun)
 }
 
 /// The files of these segments.
@@ -180,18 +225,24 @@ async fn count_segments(
     Ok(Some(last + 1))
 }
 
-/// Asks the backup for the files that seemed to be missing, because they may have been written since. Requests a repair
-/// if one is missing. Returns false if its spare is missing too.
+/// Reads these files. Requests a repair if one is missing or damaged, and returns false if its spare is too.
 async fn confirm(backup: &Backup, store: &BackupStore, files: Vec<LedgerFile<'_>>) -> Result<bool> {
-    let has_content = |copy: &StoredCopy| copy.bytes.as_ref().is_some_and(|all| !all.is_empty());
     let mut needs_repair = false;
     for file in files {
+        let is_intact = |copy: &StoredCopy| match (file, copy.bytes.clone()) {
+            (_, None) => false,
+            // An error means that a newer version has written the segment, which is no damage.
+            (LedgerFile::Segment(_, number), Some(bytes)) => {
+                !matches!(decode(store, number, bytes), Ok(None))
+            }
+            (_, Some(bytes)) => is_intact_entry(file, &bytes),
+        };
         let first = store.first_copies(file).await.map_err(store_error)?;
-        if first.iter().any(has_content) {
+        if first.iter().any(is_intact) {
             continue;
         }
         let spare = store.spare_copy(file).await.map_err(store_error)?;
-        if !spare.as_ref().is_some_and(has_content) {
+        if !spare.as_ref().is_some_and(is_intact) {
             note_gap(backup, store)?;
             return Ok(false);
         }

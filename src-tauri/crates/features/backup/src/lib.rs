@@ -84,7 +84,7 @@ pub use marker::{DiskError, Refused};
 pub use new_blocks::fetch as fetch_new_blocks;
 pub use new_versions::allow_new_versions;
 pub use pace::note_use;
-pub use status::status;
+pub use status::{look_at_folder, status};
 pub use voting::prepare as prepare_to_vote;
 
 /// How long closing waits for the backup.

@@ -4,10 +4,19 @@
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::copies::safety::SharedDisk;
 use kinfolio_core::household::peers;
-use kinfolio_core::services::KnownBackup;
+use kinfolio_core::services::{BackupCopies, KnownBackup};
 
 use crate::connection::Status;
 use crate::{Backup, disks, messages};
+
+/// Looks at a backup in a folder now. A command runs none of the workers that do so, and would otherwise report a disk
+/// as it was when Kinfolio last ran, although it has been erased since.
+pub async fn look_at_folder(backup: &Backup) {
+    let address = backup.connection().address();
+    if address.is_some_and(|address| address.starts_with("file:")) {
+        backup.look().await;
+    }
+}
 
 /// The status of the backup on this device. `None` if none is set.
 pub fn status(backup: &Backup) -> Option<Status> {

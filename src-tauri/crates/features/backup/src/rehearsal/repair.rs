@@ -11,7 +11,9 @@
 
 use bytes::Bytes;
 use kinfolio_backup_branches::segments::{decode, intact_copies, next_existing};
-use kinfolio_backup_branches::{BranchRange, Entries, Entry, Fork, encode_entry, store_error};
+use kinfolio_backup_branches::{
+    BranchRange, Entries, Entry, Fork, encode_entry, is_intact_entry, store_error,
+};
 use kinfolio_backup_store::{BackupStore, LedgerFile, StoredCopy};
 use kinfolio_core::error::Result;
 use kinfolio_node::{Excerpt, Height};
@@ -100,10 +102,7 @@ pub(super) async fn entries(store: &BackupStore, rehearsed: &mut Rehearsed) -> R
     let mut entries = Entries::default();
     entries.read_new(store, true).await?;
     for file in entries.files() {
-        let is_intact = |bytes: &Bytes| match file {
-            LedgerFile::Fork(_) => serde_json::from_slice::<Fork>(bytes).is_ok(),
-            _ => serde_json::from_slice::<Entry>(bytes).is_ok(),
-        };
+        let is_intact = |bytes: &Bytes| is_intact_entry(file, bytes);
         let copies = Copies::read(store, file).await?;
         let good = copies.contents().find(|bytes| is_intact(bytes)).cloned();
         if good.is_none() {

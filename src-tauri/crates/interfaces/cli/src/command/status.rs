@@ -10,12 +10,16 @@ use kinfolio_api_types::safety::WaitReasonBody;
 use kinfolio_api_types::tasks::BucketBody;
 use kinfolio_api_types::theft::TheftSteps;
 use kinfolio_api_types::transfers::BehindBody;
+use kinfolio_library::backup;
 
 use crate::api::Api;
 use crate::failure::Result;
 use crate::output::{Output, counted, grouped, push_line, safe};
 
 pub(crate) async fn run(api: &Api, output: &Output) -> Result<()> {
+    if let Some(library) = api.library() {
+        backup::look_at_folder(library.backup()).await;
+    }
     let status = api.get::<LedgerStatus>("/api/v1/ledger").await;
     let imports = api.get::<Imports>("/api/v1/imports").await;
     let unfinished = imports
