@@ -42,13 +42,13 @@ fn a_folder_gets_hidden_photos_only_if_they_are_asked_for() {
         ("--jpeg", "beach.jpg", 0, 2),
         (
             "folder:in --with-hidden",
-            "beach.png old.7z private.png",
+            "beach.png old.7z private.png private.png.xmp",
             1,
             0,
         ),
         ("is:hidden --jpeg", "private.jpg", 1, 0),
-        ("private.png", "private.png", 1, 0),
-        ("", "beach.png old.7z private.png", 1, 0),
+        ("private.png", "private.png private.png.xmp", 1, 0),
+        ("", "beach.png old.7z private.png private.png.xmp", 1, 0),
     ];
     for (number, (words, expected, hidden, left_out)) in cases.into_iter().enumerate() {
         let to = format!("out-{number}");
@@ -69,6 +69,16 @@ fn a_folder_gets_hidden_photos_only_if_they_are_asked_for() {
         said.contains("The export includes 1 hidden photo."),
         "{said}"
     );
+}
+
+#[test]
+fn a_hidden_photo_is_hidden_again_when_its_export_is_imported() {
+    let home = with_hidden_photo();
+    export(&home, "all", "");
+    let next = Household::found();
+    import(&next, &home.folder("all"));
+    next.finds("is:hidden private.png", 1);
+    next.finds("-is:hidden beach.png", 1);
 }
 
 #[test]

@@ -74,7 +74,9 @@ impl Export<'_> {
             let has_stale_sidecar = is_written
                 && matches!(copy.content, Content::Drawn(_))
                 && tokio::fs::metadata(&destination.sidecar).await.is_ok();
-            if self.request.sidecars || needs_sidecar || has_stale_sidecar {
+            let keeps_hidden_mark =
+                photo.hidden && !embeds && matches!(copy.content, Content::Original);
+            if self.request.sidecars || needs_sidecar || has_stale_sidecar || keeps_hidden_mark {
                 self.write_sidecar(copy, details.clone(), &destination.sidecar)
                     .await?;
             }
@@ -99,7 +101,8 @@ impl Export<'_> {
         match &copy.content {
             _ if is_notes || !request.purpose.keeps().details => Ok(None),
             Content::Drawn(drawn) => Ok(Some(drawn.details.clone())),
-            _ if !request.sidecars && !request.embed => Ok(None),
+            // A hidden photo always keeps its mark, or else an import of the folder would show it to everybody.
+            _ if !request.sidecars && !request.embed && !photo.hidden => Ok(None),
             _ => {
                 let details = self
                     .unless_stopped(Details::read(self.exporter, photo))
