@@ -147,6 +147,11 @@ pub(super) const META_NEWER: &str = "newer";
 pub(super) const META_VERSIONS: &str = "versions";
 /// The highest feature level supported by the version that wrote the rows.
 pub(super) const META_SUPPORTS: &str = "supports";
+/// The [`EDITS_REVISION`] of the version that wrote the rows. Absent before version 0.6.
+pub(super) const META_EDITS: &str = "edits";
+
+/// Raise it whenever a version learns a new kind of edit, so that the edits which it has skipped before are applied.
+pub(super) const EDITS_REVISION: u64 = 1;
 
 /// All tables. The state hash has them in this order, and a checkpoint names them by their positions.
 pub(super) static ALL: &[AnyTable] = &[

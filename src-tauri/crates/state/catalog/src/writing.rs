@@ -143,6 +143,8 @@ impl<'t> Tables<'t> {
         )?;
         self.meta
             .insert(tables::META_SUPPORTS, u64::from(self.supports.0))?;
+        self.meta
+            .insert(tables::META_EDITS, tables::EDITS_REVISION)?;
         self.meta.insert(tables::META_NEXT, next)?;
         if let Some(tip) = tip {
             self.meta.insert(tables::META_TIP, tip)?;

@@ -10,7 +10,7 @@ use proptest::{prop_assert_eq, proptest};
 use super::chain::{Chain, tagged};
 use super::id;
 use super::random::{Step, steps};
-use crate::Catalog;
+use crate::{Catalog, tables};
 
 const OLD: FeatureLevel = FeatureLevel::FIRST;
 const NEW: FeatureLevel = FeatureLevel::LABELS_FOLLOW_RENAMES;
@@ -102,6 +102,29 @@ fn edits_from_a_newer_version_are_counted_and_applied_after_the_update() {
     // An unknown field in a known edit.
     let with_field = [&moved("a", None).encode()[..], b"\xfa\x07\x02hi"].concat();
     check(with_field, NEW, (1, true));
+}
+
+#[test]
+fn edits_that_an_older_version_of_the_same_level_has_skipped_are_applied() {
+    for (payload, is_rebuilt) in [(FROM_LATER, true), (&moved("a", None).encode()[..], false)] {
+        let mut chain = Chain::founded();
+        chain.raw_block(1, 0, vec![payload.to_vec()]);
+        let dir = tempfile::tempdir().unwrap();
+        Catalog::open(dir.path())
+            .unwrap()
+            .apply(chain.blocks())
+            .unwrap();
+
+        let database = redb::Database::open(dir.path().join(crate::FILE)).unwrap();
+        let transaction = database.begin_write().unwrap();
+        let mut meta = tables::META.write(&transaction).unwrap();
+        meta.remove(tables::META_EDITS).unwrap();
+        drop(meta);
+        transaction.commit().unwrap();
+        drop(database);
+        let opened = Catalog::open(dir.path());
+        assert_eq!(opened.is_err_and(|error| error.wants_rebuild()), is_rebuilt);
+    }
 }
 
 #[test]
