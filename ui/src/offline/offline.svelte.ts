@@ -138,6 +138,9 @@ export class Offline {
     if (!this.isStarted) this.reloadWithNewVersions();
     this.isRefused = !(await installWorker());
     if (this.isRefused) return;
+    // The person may have switched the copy off during the installation, also in another tab.
+    this.choices = readChoices();
+    if (!this.keeps) return this.end(deleteCopy);
     this.isStarted = true;
     // Otherwise the browser deletes the copy first when it needs room.
     navigator.storage?.persist?.().catch(() => undefined);
