@@ -95,10 +95,11 @@ fn a_purge_lists_unreachable_devices() {
             .is(200)
             .json()
     };
-    let foreseen = preview();
+    let mut sorted = ids.clone();
+    sorted.sort();
     assert_eq!(
-        foreseen,
-        json!({ "photos": 2, "last_copies": [], "away": [] })
+        preview(),
+        json!({ "photos": 2, "ids": sorted, "last_copies": [], "away": [] })
     );
     other.kill();
     house::settle();
@@ -156,4 +157,17 @@ fn a_device_needed_for_the_quorum_cannot_be_removed() {
     three.homes[0]
         .run(["devices", "remove", "Laptop", "--yes"])
         .succeeded();
+}
+
+#[test]
+fn emptying_the_trash_leaves_hidden_photos_unless_the_query_asks_for_them() {
+    let [(home, node), _laptop] = Household::two();
+    let ids = import(&home, 2);
+    counted(&node.client(), "Laptop", "originals", 2);
+    home.json(["edit", &ids[0], "--hide", "on"]);
+    home.json(["edit", &ids[0], &ids[1], "--trash", "on"]);
+    assert_eq!(home.json(["purge", "is:trashed", "--yes"])["photos"], 1);
+    home.finds("is:trashed is:hidden", 1);
+    let asked = home.json(["purge", "is:trashed is:hidden", "--yes"]);
+    assert_eq!(asked["photos"], 1);
 }

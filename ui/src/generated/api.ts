@@ -6637,6 +6637,8 @@ export interface components {
              *     device's copy.
              */
             away: components["schemas"]["AwayDevice"][];
+            /** @description The ids of their files. A purge of these ids spares the photos that somebody trashes after this preview. */
+            ids: string[];
             /** @description Photos whose last copy is the only one known to be good. A purge must list them in `last_copies`. */
             last_copies: string[];
             /**

@@ -12,6 +12,7 @@ use std::collections::BTreeSet;
 use kinfolio_catalog::{FileHash, LibraryEdit, View};
 use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::Result;
+use kinfolio_core::reading::query::parse;
 use kinfolio_core::reading::selection::{Selection, resolve};
 use kinfolio_core::reading::whole_photos::SelectedFiles;
 use kinfolio_core::writing::purge_conflict;
@@ -32,7 +33,7 @@ pub async fn purge(
     selection: Selection,
     last_copies: Vec<FileHash>,
 ) -> Result<Done> {
-    let SelectedFiles { files, count } = resolve(library.searcher(), selection).await?;
+    let SelectedFiles { files, count } = to_purge(library, selection).await?;
     if files.is_empty() {
         return Ok(Done {
             settled: CommitState::Committed,
@@ -56,6 +57,18 @@ pub async fn purge(
         photos: count,
         ..done
     })
+}
+
+/// The files that a purge of `selection` is about. Somebody who empties the trash does not see the hidden photos in it,
+/// so a query means those only if it asks for them.
+async fn to_purge(library: &Library, selection: Selection) -> Result<SelectedFiles> {
+    let searcher = library.searcher();
+    match &selection {
+        Selection::Query { query, .. } if !parse(library.core(), query)?.asks_for_hidden() => {
+            resolve(&searcher.showing_hidden(false), selection).await
+        }
+        _ => resolve(searcher, selection).await,
+    }
 }
 
 async fn record(library: &Library, files: &[FileHash]) -> Result<Done> {
@@ -86,6 +99,8 @@ async fn record(library: &Library, files: &[FileHash]) -> Result<Done> {
 pub struct Consequences {
     /// Number of photos that would be purged.
     pub photos: u64,
+    /// Their files.
+    pub files: Vec<FileHash>,
     /// Those without another good copy. They must be confirmed individually.
     pub last_copies: Vec<FileHash>,
     /// Offline devices. One of them may have restored a photo from the trash without the others
@@ -98,11 +113,12 @@ pub struct Consequences {
 /// # Errors
 /// A photo is unknown or not in the trash, or the query is invalid.
 pub async fn consequences(library: &Library, selection: Selection) -> Result<Consequences> {
-    let SelectedFiles { files, count } = resolve(library.searcher(), selection).await?;
+    let SelectedFiles { files, count } = to_purge(library, selection).await?;
     let away = purge_conflict::away(library.core());
     Ok(Consequences {
         photos: count,
-        last_copies: last_copies_of(library, files).await?,
+        last_copies: last_copies_of(library, files.clone()).await?,
+        files,
         away,
     })
 }

@@ -14,6 +14,8 @@ use super::moment;
 pub struct PurgeForeseen {
     /// How many photos would be purged.
     pub photos: u64,
+    /// The ids of their files. A purge of these ids spares the photos that somebody trashes after this preview.
+    pub ids: Vec<String>,
     /// Photos whose last copy is the only one known to be good. A purge must list them in `last_copies`.
     pub last_copies: Vec<String>,
     /// Unreachable devices. Photos that were restored from the trash there in the meantime come back from that
@@ -62,6 +64,7 @@ impl From<purge::Consequences> for PurgeForeseen {
         let last_copies = foreseen.last_copies.iter();
         Self {
             photos: foreseen.photos,
+            ids: foreseen.files.iter().map(ToString::to_string).collect(),
             last_copies: last_copies.map(ToString::to_string).collect(),
             away: foreseen.away.into_iter().map(Into::into).collect(),
         }

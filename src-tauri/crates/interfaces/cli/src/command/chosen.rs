@@ -130,7 +130,7 @@ impl QueryWords {
         if yes || (!asks && self.unnamed.is_none()) {
             return Ok(());
         }
-        let found = self.page(api, 1, None).await?;
+        let found = self.search(api).await?;
         let photos = counted(found.total, "photo", "photos");
         let said = match (&self.unnamed, found.total) {
             (None, 0 | 1) => return Ok(()),
@@ -153,20 +153,13 @@ impl QueryWords {
         output.agreed(&question).await
     }
 
-    /// One page of the photos that the query selects.
-    pub(super) async fn page(
-        &self,
-        api: &Api,
-        limit: u32,
-        cursor: Option<&str>,
-    ) -> Result<SearchResults> {
-        let limit = limit.to_string();
-        let mut parameters = vec![
+    /// How many photos the query selects, and its near misses.
+    pub(super) async fn search(&self, api: &Api) -> Result<SearchResults> {
+        let parameters = [
             ("q", self.query.as_str()),
-            ("limit", limit.as_str()),
+            ("limit", "1"),
             ("forms", "false"),
         ];
-        parameters.extend(cursor.map(|cursor| ("cursor", cursor)));
         let path = with_parameters("/api/v1/search", &parameters);
         let found = api.with_progress(api.get(&path)).await;
         found.map_err(|failure| with_query(failure, &self.query))

@@ -5,9 +5,8 @@ use kinfolio_api_types::State;
 use kinfolio_api_types::change::{EditsDone, PurgeBody};
 use kinfolio_api_types::foreseen::PurgeForeseen;
 use kinfolio_library::catalog::FileHash;
-use kinfolio_library::query::SEARCH_LIMIT_MAX;
 
-use super::chosen::{NameMatch, PhotoSelection, QueryWords, chosen};
+use super::chosen::{NameMatch, PhotoSelection, chosen};
 use super::search::{did_you_mean, with_query};
 use crate::api::Api;
 use crate::arguments::query;
@@ -54,46 +53,23 @@ async fn purge(api: &Api, args: &PurgeArgs, output: &Output) -> Result<EditsDone
     let foreseen = api.post("/api/v1/purge/preview", &body).await;
     let foreseen: PurgeForeseen = foreseen.map_err(explained)?;
     warn(&foreseen);
-    if args.yes {
-        return api.post("/api/v1/purge", &body).await.map_err(explained);
-    }
-    // The answer is about these photos, and not about one that somebody trashes while the question is open.
-    let mut count = foreseen.photos;
-    let mut near_misses = Vec::new();
-    if let Some(words) = &words {
-        let ids = found(api, words).await?;
-        count = ids.len() as u64;
-        if ids.is_empty() {
-            near_misses = words.page(api, 1, None).await?.did_you_mean;
-        }
-        (body.ids, body.query) = (Some(ids), None);
-    }
-    if count > 0 {
-        let photos = counted(count, "photo", "photos");
-        print_error(&format!(
-            "kinfolio: this deletes {photos} for good, on all devices and in the backup"
-        ));
-        output.confirm("Continue?", args.yes).await?;
-    }
-    Ok(EditsDone {
-        did_you_mean: near_misses,
-        ..api.post("/api/v1/purge", &body).await?
-    })
-}
-
-/// The ids of all photos that a query selects.
-async fn found(api: &Api, words: &QueryWords) -> Result<Vec<FileHash>> {
-    let mut ids = Vec::new();
-    let mut cursor: Option<String> = None;
-    loop {
-        let page = words.page(api, SEARCH_LIMIT_MAX, cursor.as_deref()).await?;
-        let photos = page.photos.iter();
-        ids.extend(photos.filter_map(|photo| photo.id.parse::<FileHash>().ok()));
-        cursor = page.next;
-        if cursor.is_none() {
-            return Ok(ids);
+    if !args.yes {
+        // The answer is about these photos, and not about one that somebody trashes while the question is open.
+        let ids = foreseen.ids.iter().filter_map(|id| id.parse().ok());
+        (body.ids, body.query) = (Some(ids.collect()), None);
+        if foreseen.photos > 0 {
+            let photos = counted(foreseen.photos, "photo", "photos");
+            print_error(&format!(
+                "kinfolio: this deletes {photos} for good, on all devices and in the backup"
+            ));
+            output.confirm("Continue?", args.yes).await?;
         }
     }
+    let mut done: EditsDone = api.post("/api/v1/purge", &body).await.map_err(explained)?;
+    if let Some(words) = words.filter(|_| done.photos == 0) {
+        done.did_you_mean = words.search(api).await?.did_you_mean;
+    }
+    Ok(done)
 }
 
 /// Warns about unreachable devices, which may still restore photos from the trash.
