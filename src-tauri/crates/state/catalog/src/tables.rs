@@ -147,7 +147,8 @@ pub(super) const META_NEWER: &str = "newer";
 pub(super) const META_VERSIONS: &str = "versions";
 /// The highest feature level supported by the version that wrote the rows.
 pub(super) const META_SUPPORTS: &str = "supports";
-/// The [`EDITS_REVISION`] of the version that wrote the rows. Absent before version 0.6.
+/// The [`EDITS_REVISION`] of the version that has counted [`META_NEWER`]; version 0.5 has none. It is absent while
+/// that count is 0, so that versions which understand all edits compute the same hash of the state.
 pub(super) const META_EDITS: &str = "edits";
 
 /// Raise it whenever a version learns a new kind of edit, so that the edits which it has skipped before are applied.

@@ -135,6 +135,10 @@ impl<'t> Tables<'t> {
         for (key, more) in counted {
             let before = self.meta.get(key)?.map_or(0, |guard| guard.value());
             self.meta.insert(key, before + more)?;
+            if key == tables::META_NEWER && more > 0 {
+                self.meta
+                    .insert(tables::META_EDITS, tables::EDITS_REVISION)?;
+            }
         }
         self.write_levels()?;
         self.settings.insert(
@@ -143,8 +147,6 @@ impl<'t> Tables<'t> {
         )?;
         self.meta
             .insert(tables::META_SUPPORTS, u64::from(self.supports.0))?;
-        self.meta
-            .insert(tables::META_EDITS, tables::EDITS_REVISION)?;
         self.meta.insert(tables::META_NEXT, next)?;
         if let Some(tip) = tip {
             self.meta.insert(tables::META_TIP, tip)?;
