@@ -132,6 +132,10 @@ impl Page {
             });
             let mut steps: Vec<_> = moves.collect();
             steps.insert(1, json!({ "type": "pointerDown", "button": 0 }));
+            // Fingers that are lifted in motion can start a fling, and Chromium drops the tap that ends a fling.
+            if fingers.len() > 1 {
+                steps.push(json!({ "type": "pause", "duration": 2 * MOVE_MS }));
+            }
             steps.push(json!({ "type": "pointerUp", "button": 0 }));
             let id = format!("finger-{n}");
             json!({ "type": "pointer", "id": id, "parameters": { "pointerType": "touch" }, "actions": steps })
