@@ -8,14 +8,16 @@ mod redo;
 
 use std::collections::HashSet;
 
-use kinfolio_catalog::{Action, ActionKind, EditId, FileHash, LibraryEdit, View};
+use kinfolio_catalog::{
+    Action, ActionKind, ActionName, EditId, FileHash, LibraryEdit, PhotoChange, View,
+};
 use kinfolio_core::Core;
 use kinfolio_core::copies::copy_counts::CopyCounts;
 use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::Result;
 use kinfolio_core::gate::{Gate, Share};
 use kinfolio_core::writing::large_changes;
-use kinfolio_core::writing::submit::{CommitState, edit_context, send_for};
+use kinfolio_core::writing::submit::{self, CommitState, edit_context, send_for};
 
 use crate::Library;
 use crate::error::EditError;
@@ -77,7 +79,14 @@ pub async fn undo(library: &Library, share: Share) -> Result<Undone> {
     // The actions that changed nothing count too: a second move to the trash keeps the photo there.
     let mut payloads = Vec::from_iter(idle.into_iter().chain([action.name]).map(undoing));
     let cause = Box::pin(Gate::of(library.core()).ask(share, &payloads)).await?;
-    let undo = payloads.split_off(payloads.len() - 1);
+    let mut undo = payloads.split_off(payloads.len() - 1);
+    let name = action.name;
+    let stay = library.core().read(move |view| awaiting_purge(view, name));
+    let trash = PhotoChange {
+        trash: Some(true),
+        ..PhotoChange::default()
+    };
+    undo.extend(submit::payloads(&stay.await?, &trash, context));
     if !payloads.is_empty() {
         send_for(library.core(), &cause, payloads).await?;
     }
@@ -109,6 +118,20 @@ pub async fn undo(library: &Library, share: Share) -> Result<Undone> {
         settled: sent.settled,
         height: sent.height,
     })
+}
+
+/// The photos that an action has trashed, and whose purge is still pending. They stay in the trash, because a pending
+/// purge is lost with its PC. After a restore they would otherwise be back in their albums, and on their links.
+fn awaiting_purge(view: &View, action: ActionName) -> Result<Vec<FileHash>> {
+    let mut awaiting = Vec::new();
+    for id in view.trashed_by(action)? {
+        let decided = view.snapshot();
+        let is_decided = decided.contains(&id)? && !decided.contains_unpurged(&id)?;
+        if !view.contains_unpurged(&id)? && !is_decided {
+            awaiting.push(id);
+        }
+    }
+    Ok(awaiting)
 }
 
 /// See [`Undone::parts`].
