@@ -213,6 +213,36 @@ fn a_restored_pc_judges_a_thief_on_top_of_the_familys_last_changes() {
     history.play().unwrap_or_else(|failed| panic!("{failed}"));
 }
 
+/// The purge is still pending when the family undoes the move to the trash, and is lost with the PC.
+#[test]
+fn a_restored_pc_shows_no_visitor_a_photo_whose_purge_was_pending() {
+    let steps = [
+        (
+            Deed::Theft,
+            9_986_199_038_747_290_944,
+            13_197_693_767_738_107_539,
+        ),
+        (
+            Deed::Import,
+            17_122_211_538_525_262_091,
+            2_610_182_830_676_166_855,
+        ),
+        (
+            Deed::Purge,
+            5_269_291_785_744_085_327,
+            14_333_010_043_468_508_874,
+        ),
+        (
+            Deed::Undo,
+            17_159_010_161_867_340_941,
+            1_282_146_265_259_249_283,
+        ),
+    ];
+    let steps = steps.map(|(deed, roll, photo)| (Kind::Sharing(deed), roll, photo));
+    let history = History::with_steps(9_725_444_208, &steps);
+    history.play().unwrap_or_else(|failed| panic!("{failed}"));
+}
+
 #[test]
 fn nothing_opens_on_a_pc_that_is_restored_from_an_older_disk() {
     use Deed::{FillDrawer, Import, RestoreFromDrawer};
@@ -304,6 +334,14 @@ fn a_new_disk_after_a_restore_gets_and_keeps_the_earlier_history() {
     let losses = [Kind::Mishap(Mishap::FirstBranchLost); 3];
     let new_disk = Kind::AfterRestore(Mishap::NewDisk);
     plays(0, [new_disk].into_iter().chain(losses));
+}
+
+/// With an odd number for the photo, the restored PC makes no change before the files are lost.
+#[test]
+fn a_restored_pc_stores_the_work_of_another_branch_whose_files_are_lost() {
+    let lost = Kind::AfterRestore(Mishap::FirstBranchLost);
+    let history = History::with_steps(2_958_929_445, &[(Kind::SparePc, 1, 1), (lost, 2, 1)]);
+    history.play().unwrap_or_else(|failed| panic!("{failed}"));
 }
 
 #[test]

@@ -196,6 +196,12 @@ async fn adopt_new_work(
         knowledge.update(&name, |known| {
             known.adopted_for = if is_done { state } else { String::new() };
             known.adopted = progress(others);
+            // What was missing at the restore already is no new loss.
+            if backup.node().is_restored() && others.gaps.is_empty() {
+                for (branch, count, _) in others.ends() {
+                    known.note_read_while_restored(branch.map(|id| id.to_string()), count);
+                }
+            }
             // An unchanged text keeps its time, so that it expires after `NEWS_MS`.
             if news.as_ref().map(|news| &news.1) != known.news.as_ref().map(|news| &news.1) {
                 known.news = news;

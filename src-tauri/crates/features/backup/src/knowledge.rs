@@ -45,6 +45,9 @@ pub(crate) struct BackupKnowledge {
     pub(crate) adopted_for: String,
     /// For each other branch, the number of the first segment that was not adopted.
     pub(crate) adopted: BTreeMap<String, u64>,
+    /// The folders of the other branches that this device has read before its first change after a restore, each with
+    /// the number of its segments. Until that change, their work is nowhere else in the backup.
+    pub(crate) read_while_restored: Vec<(Option<String>, u64)>,
     /// The time of the work on another branch in Unix milliseconds, and the text that tells people about it.
     pub(crate) news: Option<(i64, String)>,
     /// Whether a restore from the backup would leave out this device's history.
@@ -72,6 +75,15 @@ impl BackupKnowledge {
     pub(crate) fn segments_of(&self, range: &BranchRange) -> Option<u64> {
         let (to, count) = self.segments.get(&range.name())?;
         (*to == range.to).then_some(*count)
+    }
+
+    /// Adds to `read_while_restored`. A number never falls, because fewer segments mean that some were lost.
+    pub(crate) fn note_read_while_restored(&mut self, folder: Option<String>, count: u64) {
+        let read = &mut self.read_while_restored;
+        match read.iter_mut().find(|(known, _)| *known == folder) {
+            Some((_, known)) => *known = count.max(*known),
+            None => read.push((folder, count)),
+        }
     }
 
     pub(crate) fn set_segments(&mut self, range: &BranchRange, count: u64) {

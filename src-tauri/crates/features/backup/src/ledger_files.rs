@@ -184,7 +184,7 @@ async fn needed_segments(backup: &Backup, store: &BackupStore) -> Result<Option<
     else {
         return Ok(Some(Vec::new()));
     };
-    let mut needed = Vec::new();
+    let mut needed = needed_of_others(backup, store);
     for range in &ranges[..index] {
         let Some(count) = count_segments(backup, store, range).await? else {
             note_gap(backup, store)?;
@@ -199,6 +199,15 @@ async fn needed_segments(backup: &Backup, store: &BackupStore) -> Result<Option<
         needed.push((range.folder(), saved.last_segment + 1));
     }
     Ok(Some(needed))
+}
+
+/// The segments of other branches whose work a restored device shows. It stores that work only with its first change.
+pub(crate) fn needed_of_others(backup: &Backup, store: &BackupStore) -> Vec<Needed> {
+    if !backup.node().is_restored() {
+        return Vec::new();
+    }
+    let known = backup.connection().knowledge.of(&store.to_string());
+    known.read_while_restored
 }
 
 /// The number of segments up to the last block of a range that the chain has left. `None` if the backup lacks that

@@ -25,7 +25,7 @@ use crate::error::BackupError;
 use crate::metered::transfer_kind;
 use crate::restore::{self, RestoreError};
 use crate::work::Work;
-use crate::{Backup, bundles, check_request, checking, ledger};
+use crate::{Backup, bundles, check_request, checking, ledger, ledger_files};
 
 /// The files that each backup has for people without Kinfolio: their names and contents.
 const TEXTS: [(&str, &str); 2] = [
@@ -286,6 +286,8 @@ impl Worker<Backup> for Rehearsing {
         if !store.is_marked() || !may_repair {
             return Ok(Next::Change);
         }
+        // It cannot write the files of another branch again, so it stores their work in a branch of its own.
+        let must_continue = has_gap && !ledger_files::needed_of_others(backup, &store).is_empty();
         let known = backup.connection().knowledge.of(&store.to_string());
         let is_whole = known.is_read && !has_gap;
         let is_allowed = backup.power().allows(transfer_kind(&store));
@@ -300,6 +302,10 @@ impl Worker<Backup> for Rehearsing {
         };
         if !read_files(backup, &store, files_max, &mut Rehearsed::default()).await? {
             return Ok(Next::After(DAY));
+        }
+        if must_continue {
+            let begun = backup.node().begin_restored_epoch().await;
+            begun.map_err(LibraryError::Submit)?;
         }
         if known.is_due && check_originals(backup, &store).await? > 0 {
             return Ok(Next::After(AFTER_LOSS));
