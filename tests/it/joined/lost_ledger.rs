@@ -109,6 +109,21 @@ fn a_restore_follows_all_epochs_after_the_entry_of_the_first_was_lost() {
 }
 
 #[test]
+fn a_restored_pc_takes_its_first_change_after_it_has_written_a_lost_entry_again() {
+    let (_lost, backup) = restored_with_new_disk(2);
+    let pc = backup.restore("Last");
+    let _node = pc.serve_unfound([]);
+    look();
+    backup.lose(format!("epochs/{:020}", 0).as_ref());
+    look();
+    look();
+    assert!(backup.folder.join(format!("epochs/{:020}", 2)).exists());
+    pc.json(["edit", "album:Lake", "--add-tag", "last", "--yes"]);
+    look();
+    backup.brings_back("album:Lake tag:last");
+}
+
+#[test]
 fn a_long_run_of_lost_segments_is_not_taken_for_the_end() {
     let pc = Household::found();
     let backup = Backup::of(&pc, "no");

@@ -149,7 +149,8 @@ async fn record_epoch_if_first(
     };
     let is_competing = |entry: &&Entry| {
         let is_by_other = matches!(&entry.kind, EntryKind::EpochStart { by, .. } if *by != device);
-        is_by_other && entry.household == own.household
+        // This device itself writes the entries of earlier epochs again, under new numbers, if the backup loses them.
+        is_by_other && entry.device != device && entry.household == own.household
     };
     loop {
         let entries = epoch_entries_at(store, number).await?;
