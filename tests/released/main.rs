@@ -30,6 +30,7 @@ mod release;
 mod reread;
 mod rescue;
 mod rules;
+mod situations;
 mod upgrade;
 
 harness::link_kinfolio!();
