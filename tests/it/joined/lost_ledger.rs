@@ -88,15 +88,18 @@ fn the_history_from_before_a_restore_is_written_again_without_a_test() {
     backup.brings_back("album:Lake tag:later");
 
     // While the PC runs, the backup does not count between the loss and the repair.
-    node.hold("Rehearsing");
-    backup.lose_first_branch();
-    look();
-    pc.finds("is:only-copy", 1);
-    assert_ne!(ledger(&pc)["summary"]["tone"], "good");
-    node.release("Rehearsing");
-    look();
-    assert_eq!(ledger(&pc)["summary"]["tone"], "good");
-    backup.brings_back("album:Lake tag:later");
+    let overwrite = |backup: &Backup| backup.overwrite(&backup.first_branch()[0]);
+    for damage in [Backup::lose_first_branch, overwrite] {
+        node.hold("Rehearsing");
+        damage(&backup);
+        look();
+        pc.finds("is:only-copy", 1);
+        assert_ne!(ledger(&pc)["summary"]["tone"], "good");
+        node.release("Rehearsing");
+        look();
+        assert_eq!(ledger(&pc)["summary"]["tone"], "good");
+        backup.brings_back("album:Lake tag:later");
+    }
 }
 
 #[test]
@@ -215,21 +218,6 @@ fn a_check_without_a_running_pc_notices_that_the_ledger_is_gone() {
     on(&pc, |_| ());
     assert!(may_delete());
     backup.brings_back("album:Lake");
-}
-
-#[test]
-fn a_file_of_the_ledger_that_is_overwritten_while_the_pc_runs_is_written_again() {
-    let (pc, backup) = restored_with_new_disk(1);
-    let node = pc.serve_unfound([]);
-    look();
-    node.hold("Rehearsing");
-    backup.overwrite(&backup.first_branch()[0]);
-    look();
-    assert_ne!(ledger(&pc)["summary"]["tone"], "good");
-    node.release("Rehearsing");
-    look();
-    assert_eq!(ledger(&pc)["summary"]["tone"], "good");
-    backup.brings_back("album:Lake tag:later");
 }
 
 #[test]
