@@ -68,7 +68,7 @@ fn system_a_copy_of_this_device_is_rejected_notified_and_counted() {
                         held.push(link);
                     }
                     LinkEvent::Received {
-                        message: PeerMessage::Refused { code, detail },
+                        message: PeerMessage::Refused { code, detail, .. },
                         ..
                     } => break (code, detail),
                     _ => {}

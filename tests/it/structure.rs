@@ -20,7 +20,7 @@ const DEPENDENCIES: [(&str, &str); 44] = [
     ("chain", "common"),
     ("proof", ""),
     ("transport", "chain consensus environment"),
-    ("node", "chain common consensus environment transport"),
+    ("node", "chain common consensus environment messages transport"),
     ("places", ""),
     ("resize", ""),
     ("metadata", "common messages"),

@@ -79,6 +79,7 @@ fn system_a_device_of_another_version_is_reported_and_the_others_continue() {
                         let refused = PeerMessage::Refused {
                             code: RefusalCode::Version,
                             detail: "update the older one".to_owned(),
+                            mismatch: None,
                         };
                         links[0].send(&refused).unwrap();
                     }
@@ -87,6 +88,7 @@ fn system_a_device_of_another_version_is_reported_and_the_others_continue() {
                             PeerMessage::Refused {
                                 code: RefusalCode::Version,
                                 detail,
+                                ..
                             },
                         ..
                     } => return detail,

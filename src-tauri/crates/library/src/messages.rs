@@ -1,7 +1,5 @@
 //! The library's own messages, and the list of all crates' messages with their ids.
 
-pub mod of_devices;
-
 pub use kinfolio_ingest::messages as of_imports;
 pub use kinfolio_messages::{Message, MessageText, Trouble, united};
 
@@ -23,7 +21,7 @@ pub fn of_all_crates() -> impl Iterator<Item = MessageText> {
         kinfolio_backup::messages::ALL,
         kinfolio_backup::messages::of_branches::ALL,
         kinfolio_export::messages::ALL,
-        of_devices::ALL,
+        kinfolio_node::messages::ALL,
         ALL,
     ];
     below.into_iter().flatten().copied()

@@ -6,7 +6,6 @@
 //! A released id or sentence never changes. Ledgers store a message as its sentence and values, so a photo's warning
 //! from last year would lose its id, and with it its translation, if the sentence were reworded here.
 
-pub mod plain_english;
 mod trouble;
 
 use std::borrow::Cow;

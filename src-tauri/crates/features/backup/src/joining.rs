@@ -146,7 +146,7 @@ async fn adopt_new_work(
     foreign_bundles.retain(|(edits, _)| !others.examined_bundles.contains(edits));
     let known = knowledge.of(&name);
     // After a start nothing was read yet. The saved progress then counts, if the branches are still the same.
-    let adopted = if known.adopted_for == state && others.ends().next().is_none() {
+    let adopted = if known.read_for == state && others.ends().next().is_none() {
         known.adopted
     } else {
         progress(others)
@@ -187,14 +187,14 @@ async fn adopt_new_work(
             // This call marks the adopted bundles as good.
             bundles::of_other_branches(backup).await?;
         }
-        let forgery = news::about_forgery(others).map(|text| (now_ms(), text));
+        let forgery = news::about_forgery(others).map(|forgery| (now_ms(), forgery));
         let news = news::about_active_branch(others, backup.node(), ranges, &branches)?.or(forgery);
         // Waiting work and the names of its devices are kept in memory only. While there is any, the saved progress is
         // invalid, so that the next start finds them again.
         let is_done = others.findings.waiting.is_empty()
             && held_from_other_branches(backup).await?.is_empty();
         knowledge.update(&name, |known| {
-            known.adopted_for = if is_done { state } else { String::new() };
+            known.read_for = if is_done { state } else { String::new() };
             known.adopted = progress(others);
             // What was missing at the restore already is no new loss.
             if backup.node().is_restored() && others.gaps.is_empty() {
@@ -202,13 +202,13 @@ async fn adopt_new_work(
                     known.note_read_while_restored(branch.map(|id| id.to_string()), count);
                 }
             }
-            // An unchanged text keeps its time, so that it expires after `NEWS_MS`.
-            if news.as_ref().map(|news| &news.1) != known.news.as_ref().map(|news| &news.1) {
-                known.news = news;
+            // Unchanged news keeps its time, so that it expires after `NEWS_MS`.
+            if news.as_ref().map(|news| &news.1) != known.branch_news.as_ref().map(|news| &news.1) {
+                known.branch_news = news;
             }
         })?;
     } else if branches.is_empty() {
-        knowledge.update(&name, |known| known.news = None)?;
+        knowledge.update(&name, |known| known.branch_news = None)?;
     }
     if is_new || has_new_entries {
         let is_left_out = is_left_out(backup, store, others, &ranges).await?;
@@ -299,10 +299,10 @@ async fn report(backup: &Backup, store: &BackupStore, others: &OtherBranches) ->
     let connection = backup.connection();
     let known = connection.knowledge.of(&store.to_string());
     match known
-        .news
+        .branch_news
         .filter(|(time_ms, _)| now_ms() - time_ms < NEWS_MS)
     {
-        Some((_, text)) => connection.report_problem(Work::Diverged, news::as_trouble(text)),
+        Some((_, news)) => connection.report_problem(Work::Diverged, news),
         None => connection.clear_problem(Work::Diverged),
     }
     if known.leaves_out_history {

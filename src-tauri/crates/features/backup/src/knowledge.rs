@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::time::SystemTime;
 
+use kinfolio_backup_branches::joining::news::News;
 use kinfolio_backup_branches::{BranchRange, Fork};
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
@@ -41,15 +42,16 @@ struct Contents {
 pub(crate) struct BackupKnowledge {
     /// The points at which this device's blocks differ from those that their branch has in the backup.
     pub(crate) forks: Vec<Fork>,
-    /// The state of the branches for which `adopted` is valid. Empty if all branches must be read again.
-    pub(crate) adopted_for: String,
+    /// The state of the branches for which `adopted` and `branch_news` are valid. Empty if all branches must be read
+    /// again.
+    pub(crate) read_for: String,
     /// For each other branch, the number of the first segment that was not adopted.
     pub(crate) adopted: BTreeMap<String, u64>,
     /// The folders of the other branches that this device has read before its first change after a restore, each with
     /// the number of its segments. Until that change, their work is nowhere else in the backup.
     pub(crate) read_while_restored: Vec<(Option<String>, u64)>,
-    /// The time of the work on another branch in Unix milliseconds, and the text that tells people about it.
-    pub(crate) news: Option<(i64, String)>,
+    /// The time of the work on another branch in Unix milliseconds, and what the status says about it.
+    pub(crate) branch_news: Option<(i64, News)>,
     /// Whether a restore from the backup would leave out this device's history.
     pub(crate) leaves_out_history: bool,
     /// Whether all files of the ledger were read once, and have their spares. False requests a repair.

@@ -11,9 +11,6 @@ kinfolio_messages::messages! {
     DATE_DIFFERS = "import.date_differs", "its date stays as it is here; the file says {told}";
     PLACE_DIFFERS = "import.place_differs", "its place stays as it is here; the file says {told}";
     FIELD_DIFFERS = "import.field_differs", "its field `{field}` stays as it is here; the file says {told}";
-    // Only version 0.4 sends this message. The API's description (`openapi.json`) lists the ids of all messages, and
-    // programs that were written for 0.4 may rely on this id.
-    WITHHELD = "import.details_withheld", "its details stay as they are here, because a link would show the photo with the new ones: set them in Kinfolio if you want that";
     HELD = "import.change_held", "a part of its change is held, because a link would show more: apply or discard it under Held changes";
     RETURNS_HIDDEN = "import.returns_hidden", "it was deleted before, and came back hidden because a link would show it: show it again on the page Hidden if visitors may see it";
     GONE = "import.source_gone", "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself";

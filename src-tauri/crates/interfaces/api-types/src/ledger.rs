@@ -4,7 +4,6 @@ pub mod summary;
 
 use kinfolio_library::household::Device;
 use kinfolio_library::ledger::Status;
-use kinfolio_library::messages::of_devices;
 use kinfolio_library::node::engine::VotingStatus;
 use kinfolio_library::node::{MemberStatus, Role};
 use kinfolio_library::rebuilding::Progress;
@@ -407,7 +406,7 @@ impl MemberBody {
     #[must_use]
     pub fn new(device: &Device) -> Self {
         let member = &device.member;
-        let trouble = member.trouble.as_deref().and_then(of_devices::parse);
+        let trouble = member.trouble.as_ref();
         Self {
             id: member.id.to_string(),
             name: member.name.clone(),
@@ -420,8 +419,8 @@ impl MemberBody {
             silent_seconds: member.silent.as_secs(),
             prune_at: prune_at(member),
             pruned: member.role == Role::Silent,
-            trouble: member.trouble.clone(),
-            trouble_said: trouble.as_ref().map(SaidBody::from),
+            trouble: trouble.map(|trouble| trouble.text.clone()),
+            trouble_said: trouble.and_then(|trouble| trouble.message.as_ref().map(SaidBody::from)),
             pending: member.pending,
             originals: device.originals,
             sole_originals: device.sole,

@@ -36,6 +36,7 @@ mod heal;
 mod identity;
 mod invitation;
 mod mempool;
+pub mod messages;
 mod network;
 mod node;
 mod opening;

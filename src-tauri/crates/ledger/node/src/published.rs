@@ -17,6 +17,7 @@ use kinfolio_chain::{
     KeyReplacement, Member, Role,
 };
 use kinfolio_environment::now_ms;
+use kinfolio_messages::Trouble;
 use kinfolio_transport::{Address, Condition, Contact, FileConnections, Traffic};
 use parking_lot::{RwLock, RwLockWriteGuard};
 use tokio::sync::watch;
@@ -80,7 +81,7 @@ pub struct MemberStatus {
     /// How much longer it may be silent before it stops counting towards the quorum. `None` if it never does.
     pub time_left: Option<Duration>,
     /// Why this device and the member do not work together, and what to do. `None` if they do, as far as is known.
-    pub trouble: Option<String>,
+    pub trouble: Option<Trouble>,
     /// Whether it runs the first released version, which does not write into the ledger what it supports.
     pub first_release: bool,
     /// Its edits that were in no block when it last reported that.
@@ -168,7 +169,7 @@ struct PeerState {
     last_seen_ms: Option<i64>,
     silent: Duration,
     time_left: Option<Duration>,
-    trouble: Option<String>,
+    trouble: Option<Trouble>,
     first_release: bool,
 }
 
@@ -266,9 +267,9 @@ impl Published {
             seen.time_left = engine.time_left(member.id).map(Duration::from_micros);
             seen.first_release = peers.is_first_release(member.id);
             let trouble = peers.trouble(member.id);
-            if seen.trouble.as_deref() != trouble {
+            if seen.trouble.as_ref() != trouble {
                 changed = true;
-                seen.trouble = trouble.map(str::to_owned);
+                seen.trouble = trouble.cloned();
             }
             changed |= seen.reachable != reachable;
             seen.reachable = reachable;

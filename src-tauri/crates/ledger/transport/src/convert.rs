@@ -5,6 +5,7 @@
 
 pub(crate) mod files;
 pub(crate) mod pairing;
+mod refusal;
 mod versions;
 
 use std::sync::Arc;
@@ -21,7 +22,7 @@ use kinfolio_consensus::{Ballot, Message, Proposer};
 use prost::Message as _;
 
 use crate::contact::Condition;
-use crate::message::{Hello, Ledger, PeerMessage, RefusalCode, Sighting};
+use crate::message::{Hello, Ledger, PeerMessage, Sighting};
 use crate::proto;
 use crate::proto::peer_message::Message as Wire;
 
@@ -186,9 +187,14 @@ fn to_wire(message: &PeerMessage) -> Wire {
             paused: condition.paused,
             bytes_left: condition.bytes_left,
         }),
-        PeerMessage::Refused { code, detail } => Wire::Refused(proto::Refused {
-            code: code_to_wire(*code).into(),
+        PeerMessage::Refused {
+            code,
+            detail,
+            mismatch,
+        } => Wire::Refused(proto::Refused {
+            code: refusal::code_to_wire(*code).into(),
             detail: cut(detail).to_owned(),
+            mismatch: mismatch.map(refusal::mismatch_to_wire),
         }),
     }
 }
@@ -227,8 +233,9 @@ fn from_wire(message: Wire) -> Result<PeerMessage, DecodeError> {
         Wire::Refused(refused) => {
             check_len("the refusal", refused.detail.len(), DETAIL_BYTES_MAX)?;
             PeerMessage::Refused {
-                code: code(refused.code),
+                code: refusal::code(refused.code),
                 detail: refused.detail,
+                mismatch: refused.mismatch.map(refusal::mismatch).transpose()?,
             }
         }
         synod => PeerMessage::Synod(synod_from_wire(synod)?),
@@ -427,40 +434,6 @@ fn batch(bytes: Bytes) -> Result<Batch, DecodeError> {
 fn block(bytes: Bytes) -> Result<Arc<Block>, DecodeError> {
     check_len("a block", bytes.len(), BLOCK_BYTES_MAX)?;
     Ok(Arc::new(Block::decode(bytes)?))
-}
-
-fn code_to_wire(code: RefusalCode) -> proto::RefusalCode {
-    match code {
-        RefusalCode::Version => proto::RefusalCode::Version,
-        RefusalCode::Household => proto::RefusalCode::Household,
-        RefusalCode::Past => proto::RefusalCode::Past,
-        RefusalCode::Clone => proto::RefusalCode::Clone,
-        RefusalCode::Member => proto::RefusalCode::Member,
-        RefusalCode::Ungreeted => proto::RefusalCode::Ungreeted,
-        RefusalCode::Block => proto::RefusalCode::Block,
-        RefusalCode::Edits => proto::RefusalCode::Edits,
-        RefusalCode::Fork => proto::RefusalCode::Fork,
-        RefusalCode::Flood => proto::RefusalCode::Flood,
-        RefusalCode::Unreadable => proto::RefusalCode::Unreadable,
-        RefusalCode::Other => proto::RefusalCode::Unspecified,
-    }
-}
-
-fn code(code: i32) -> RefusalCode {
-    match proto::RefusalCode::try_from(code) {
-        Ok(proto::RefusalCode::Version) => RefusalCode::Version,
-        Ok(proto::RefusalCode::Household) => RefusalCode::Household,
-        Ok(proto::RefusalCode::Past) => RefusalCode::Past,
-        Ok(proto::RefusalCode::Clone) => RefusalCode::Clone,
-        Ok(proto::RefusalCode::Member) => RefusalCode::Member,
-        Ok(proto::RefusalCode::Ungreeted) => RefusalCode::Ungreeted,
-        Ok(proto::RefusalCode::Block) => RefusalCode::Block,
-        Ok(proto::RefusalCode::Edits) => RefusalCode::Edits,
-        Ok(proto::RefusalCode::Fork) => RefusalCode::Fork,
-        Ok(proto::RefusalCode::Flood) => RefusalCode::Flood,
-        Ok(proto::RefusalCode::Unreadable) => RefusalCode::Unreadable,
-        Ok(proto::RefusalCode::Unspecified) | Err(_) => RefusalCode::Other,
-    }
 }
 
 fn bytes(id: &[u8]) -> Bytes {

@@ -43,7 +43,9 @@ pub use files::{
 };
 pub use link::{LinkEvent, LinkId, RejectReason};
 pub use links::Links;
-pub use message::{Hello, Ledger, NoCommonProtocol, PeerMessage, Protocol, RefusalCode, Sighting};
+pub use message::{
+    Hello, Ledger, Mismatch, NoCommonProtocol, PeerMessage, Protocol, RefusalCode, Sighting,
+};
 pub use outbox::{DownReason, LinkSender, OUTBOX_BYTES_MAX, SendError};
 pub use pairing::client::{JoinError, join, look, meet};
 pub use pairing::{

@@ -147,8 +147,10 @@ pub enum PeerMessage {
     Refused {
         /// The reason for programs.
         code: RefusalCode,
-        /// The reason for users.
+        /// The reason in English, for the log.
         detail: String,
+        /// Why the receiver itself is refused. `None` if the refusal is about one message, or about the version.
+        mismatch: Option<Mismatch>,
     },
 }
 
@@ -192,6 +194,40 @@ pub struct Sighting {
     pub height: Height,
     /// Whether that incarnation is within reach now.
     pub lives: bool,
+}
+
+/// What keeps two devices from working together until it is repaired. It describes the device that is refused.
+///
+/// It travels as a value and not as a sentence, so that each of the two can show it in its user's language.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Mismatch {
+    /// It belongs to this other household.
+    OtherHousehold(HouseholdId),
+    /// It has the key of the device that refuses it, so one library is a copy of the other.
+    IsCopy,
+    /// A copy of its library runs elsewhere.
+    HasCopy,
+    /// It is behind its earlier state, as after an old disk image was put back.
+    WentBack,
+    /// It has a different block than the device that refuses it.
+    OtherBlock {
+        /// The height of that block.
+        height: Height,
+        /// Its hash on the refused device.
+        hash: BlockHash,
+    },
+}
+
+impl Mismatch {
+    /// The code of the refusal.
+    pub fn code(self) -> RefusalCode {
+        match self {
+            Self::OtherHousehold(_) => RefusalCode::Household,
+            Self::IsCopy | Self::HasCopy => RefusalCode::Clone,
+            Self::WentBack => RefusalCode::Past,
+            Self::OtherBlock { .. } => RefusalCode::Fork,
+        }
+    }
 }
 
 /// Why a device refuses another one.

@@ -297,6 +297,7 @@ fn every_message() -> Vec<PeerMessage> {
     messages.extend(codes.map(|code| PeerMessage::Refused {
         code,
         detail: "so it is".to_owned(),
+        mismatch: None,
     }));
     let addresses = ["192.168.1.7:8788", "[2001:db8::1]:8788"];
     messages.push(PeerMessage::Contacts(vec![Contact {

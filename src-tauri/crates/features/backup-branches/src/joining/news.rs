@@ -3,12 +3,43 @@
 //! notice that two PCs have drifted apart.
 
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_messages::{Message, Trouble, plain_english};
-use kinfolio_node::{Node, Status};
+use kinfolio_messages::{Message, Trouble};
+use kinfolio_node::{Height, Node, Status};
+use serde::{Deserialize, Serialize};
 
 use super::reading::{Gap, OtherBranches};
 use super::stored_branches::StoredBranch;
 use crate::{BranchRange, messages};
+
+/// What the status says about other branches. A device saves it, so the names are a stored format.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum News {
+    /// Another branch may still be in use. The text says by whom, and what to do.
+    TwoLedgers(String),
+    /// No device of the household has signed a change.
+    Forgery {
+        /// The name of the branch.
+        branch: String,
+        /// The number of the segment.
+        segment: u64,
+        /// The first block with such a change.
+        height: Height,
+    },
+}
+
+impl From<News> for Trouble {
+    fn from(news: News) -> Self {
+        match news {
+            News::TwoLedgers(text) => Self::coded("two_ledgers", text),
+            News::Forgery {
+                branch,
+                segment,
+                height,
+            } => Gap::Forged(height).describe(&branch, segment).into(),
+        }
+    }
+}
 
 /// The time of the latest work on another branch that may still be in use, and a text about that branch.
 ///
@@ -19,7 +50,7 @@ pub fn about_active_branch(
     node: &Node,
     own: &[BranchRange],
     branches: &[StoredBranch],
-) -> Result<Option<(i64, String)>> {
+) -> Result<Option<(i64, News)>> {
     let mut news = Vec::new();
     for branch in branches {
         let cursor = others.cursors.get(&branch.id());
@@ -68,7 +99,8 @@ pub fn about_active_branch(
             tokens and settings do not. {what_to_do}"
         )));
     }
-    Ok(news.into_iter().max())
+    let latest = news.into_iter().max();
+    Ok(latest.map(|(time_ms, text)| (time_ms, News::TwoLedgers(text))))
 }
 
 /// Advice on how to get back to one ledger. This device can follow the branch only if a member has recorded it.
@@ -83,21 +115,19 @@ fn what_to_do(branch: &StoredBranch, status: &Status) -> String {
     }
 }
 
-/// A message about changes that no device of the household has signed, if there are any.
-pub fn about_forgery(others: &OtherBranches) -> Option<String> {
-    others.gaps.iter().find_map(|((branch, number), gap)| {
-        matches!(gap, Gap::Forged(_)).then(|| gap.describe(branch, *number).to_string())
-    })
-}
-
-/// Turns a text of [`about_active_branch`] or [`about_forgery`] into a problem for the status. A device saves only the
-/// English text, so the message is parsed from it.
-pub fn as_trouble(text: String) -> Trouble {
-    let segments = [messages::BRANCH_SEGMENT, messages::SEGMENT];
-    match plain_english::parse(&text, &[messages::FORGED], &segments) {
-        Some(forgery) => forgery.into(),
-        None => Trouble::coded("two_ledgers", text),
-    }
+/// The first changes that no device of the household has signed, if there are any.
+pub fn about_forgery(others: &OtherBranches) -> Option<News> {
+    others
+        .gaps
+        .iter()
+        .find_map(|((branch, segment), gap)| match *gap {
+            Gap::Forged(height) => Some(News::Forgery {
+                branch: branch.clone(),
+                segment: *segment,
+                height,
+            }),
+            Gap::Lost(..) => None,
+        })
 }
 
 impl Gap {
@@ -138,16 +168,18 @@ mod tests {
 
     #[test]
     fn a_stored_forgery_is_told_apart_from_a_second_ledger() {
-        for branch in ["-", "ab12"] {
-            let forgery = Gap::Forged(7).describe(branch, 2);
-            let read = as_trouble(forgery.to_string()).message.unwrap();
-            assert_eq!(read.to_string(), forgery.to_string());
-            assert_eq!(read.parts().next(), forgery.parts().next());
-        }
-        assert_eq!(
-            as_trouble(continued_elsewhere("Spare")).code,
-            Some("two_ledgers")
-        );
+        let after_restart = |news: News| {
+            let stored = serde_json::to_string(&news).unwrap();
+            Trouble::from(serde_json::from_str::<News>(&stored).unwrap())
+        };
+        let forgery = after_restart(News::Forgery {
+            branch: "ab12".to_owned(),
+            segment: 2,
+            height: 7,
+        });
+        assert_eq!(forgery, Gap::Forged(7).describe("ab12", 2).into());
+        let second = after_restart(News::TwoLedgers(continued_elsewhere("Spare")));
+        assert_eq!(second.code, Some("two_ledgers"));
     }
 
     /// A restore marks a gap (blocks that are lost in the backup) as answered with the hash of this text.

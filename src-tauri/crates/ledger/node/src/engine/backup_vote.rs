@@ -18,6 +18,7 @@ use kinfolio_transport::Ledger;
 
 use super::{Action, Clock, Engine};
 use crate::error::NodeError;
+use crate::messages::untranslated;
 
 /// How long a question for the backup is held back while the devices within reach are a majority.
 const DEVICES_FIRST: Micros = 300_000;
@@ -90,7 +91,7 @@ impl<S: Store> Engine<S> {
     ) -> Result<(), NodeError> {
         self.backup.up = None;
         self.backup.queued = None;
-        self.peers.backup_down(device, trouble);
+        self.peers.backup_down(device, trouble.map(untranslated));
         self.drive(clock, Input::Away(device))
     }
 

@@ -25,6 +25,7 @@ use kinfolio_transport::{Hello, PeerMessage};
 use super::{Action, Clock, Engine};
 use crate::error::NodeError;
 use crate::mempool::Ticket;
+use crate::messages;
 
 /// How long the devices within reach have to report what they accepted before this device continues without a quorum.
 const SURVEY_WAIT: Micros = 3_000_000;
@@ -266,20 +267,15 @@ impl<S: Store> Engine<S> {
         self.drive(clock, Input::Away(from))?;
         let trouble = match relation {
             BranchRelation::Same => return Ok(()),
-            BranchRelation::Behind { fork } => format!(
-                "it did not join the recovery after block {fork}, and continues with the devices that were \
-                considered lost. To make it join, run this command on it: kinfolio devices follow {}",
-                self.me.device
-            ),
-            BranchRelation::Ahead { fork, .. } => format!(
-                "it was recovered after block {fork} and continues without the devices that still use the \
-                earlier ledger. To join it, run: kinfolio devices follow {from}"
-            ),
-            BranchRelation::Diverged { fork } => format!(
-                "it was recovered after block {fork}, and so was this device, so there are two ledgers. Choose \
-                one, and run this command on the other device: kinfolio devices follow {}",
-                self.me.device
-            ),
+            BranchRelation::Behind { fork } => messages::NOT_RECOVERED
+                .with("fork", fork)
+                .with("device", self.me.device),
+            BranchRelation::Ahead { fork, .. } => {
+                messages::RECOVERED.with("fork", fork).with("device", from)
+            }
+            BranchRelation::Diverged { fork } => messages::BOTH_RECOVERED
+                .with("fork", fork)
+                .with("device", self.me.device),
         };
         self.peers.set_trouble(from, trouble);
         let chosen = self.branches.following == Some(from);

@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kinfolio_chain::{BlockHash, ChainState, DeviceId, Height, Incarnation};
 use kinfolio_consensus::Micros;
+use kinfolio_messages::Trouble;
 use kinfolio_transport::{Hello, Sighting};
 
 /// The rate limit of a device in messages, both per second and as a burst. It is far above what the consensus needs at
@@ -42,7 +43,7 @@ pub(crate) struct Peer {
     /// When the peer was last warned that it exceeds the rate limit.
     warned_at: Option<Micros>,
     /// Why this device and the peer do not work together, in words for the status.
-    trouble: Option<String>,
+    trouble: Option<Trouble>,
     /// Whether the peer runs the first released version.
     first_release: bool,
 }
@@ -136,7 +137,7 @@ impl Peers {
     }
 
     /// The backup can no longer be asked.
-    pub(super) fn backup_down(&mut self, backup: DeviceId, trouble: Option<String>) {
+    pub(super) fn backup_down(&mut self, backup: DeviceId, trouble: Option<Trouble>) {
         let peer = self.known.entry(backup).or_default();
         peer.greeted = false;
         peer.trouble = trouble;
@@ -239,15 +240,15 @@ impl Peers {
     }
 
     /// Notes why this device and `device` do not work together. The next valid hello of `device` clears that.
-    pub(super) fn set_trouble(&mut self, device: DeviceId, trouble: String) {
+    pub(super) fn set_trouble(&mut self, device: DeviceId, trouble: impl Into<Trouble>) {
         if let Some(peer) = self.known.get_mut(&device) {
-            peer.trouble = Some(trouble);
+            peer.trouble = Some(trouble.into());
         }
     }
 
     /// Why this device and `device` do not work together.
-    pub(crate) fn trouble(&self, device: DeviceId) -> Option<&str> {
-        self.known.get(&device)?.trouble.as_deref()
+    pub(crate) fn trouble(&self, device: DeviceId) -> Option<&Trouble> {
+        self.known.get(&device)?.trouble.as_ref()
     }
 
     /// Whether `device` holds a different block than this device at some height.

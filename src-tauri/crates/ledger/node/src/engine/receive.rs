@@ -11,13 +11,14 @@ use std::sync::Arc;
 use kinfolio_chain::store::Store;
 use kinfolio_chain::{Batch, Block, BlockHash, DeviceId, Height, Refusal, Summary};
 use kinfolio_consensus::{Input, Message, Proposer};
-use kinfolio_transport::{Hello, Ledger, PeerMessage, Protocol, RefusalCode};
+use kinfolio_transport::{Hello, Ledger, Mismatch, PeerMessage, Protocol, RefusalCode};
 
 use super::catch_up::{FETCH_BLOCKS_MAX, FETCH_BYTES_MAX};
 use super::epoch::{BranchRelation, relation};
 use super::peers::{Continuity, RateLimit};
 use super::{Action, Clock, Engine, VotingStatus};
 use crate::error::NodeError;
+use crate::messages::{self, untranslated};
 
 /// How many bytes of fetched blocks count as one message towards the rate limit.
 const BYTES_PER_MESSAGE: u64 = 20_000;
@@ -71,7 +72,11 @@ impl<S: Store> Engine<S> {
         }
         match message {
             PeerMessage::Hello(hello) => return self.on_hello(clock, from, &hello),
-            PeerMessage::Refused { code, detail } => return self.on_refused(from, code, &detail),
+            PeerMessage::Refused {
+                code,
+                detail,
+                mismatch,
+            } => return self.on_refused(from, code, &detail, mismatch),
             // Across branches, only blocks travel, and only to the device that has not followed the epoch yet.
             PeerMessage::Fetch { from: low, limit } if self.is_behind(from) => {
                 self.on_fetch(from, low, limit)?;
@@ -128,8 +133,7 @@ impl<S: Store> Engine<S> {
     fn on_duplicate_device(&mut self, message: &PeerMessage) {
         // Two copies must not refuse each other's refusals for ever.
         if !matches!(message, PeerMessage::Refused { .. }) {
-            let detail = "its library is a copy of this one. Stop one of the two, and invite that PC as a new device";
-            self.refuse(self.me.device, RefusalCode::Clone, detail.to_owned());
+            self.refuse_device(self.me.device, Mismatch::IsCopy);
         }
     }
 
@@ -139,12 +143,12 @@ impl<S: Store> Engine<S> {
         let branch = self.state.branch();
         if let Err(error) = self.protocol().common(hello.protocol) {
             self.refuse(from, RefusalCode::Version, error.for_other().to_string());
-            self.peers.set_trouble(from, error.to_string());
+            self.peers
+                .set_trouble(from, untranslated(error.to_string()));
             return Ok(());
         }
         if hello.household != branch.household {
-            let detail = format!("it belongs to household {}", hello.household);
-            self.refuse(from, RefusalCode::Household, detail);
+            self.refuse_device(from, Mismatch::OtherHousehold(hello.household));
             return Ok(());
         }
         match relation(self.state.branches(), &hello.branches) {
@@ -174,15 +178,11 @@ impl<S: Store> Engine<S> {
             // hello.
             Continuity::Overtaken => return Ok(()),
             Continuity::WentBack => {
-                let detail = "its library is older than before: it was restored from a backup, or is a copy. It \
-                catches up before it votes again. If the original library is still in use, stop one of the two";
-                self.refuse(from, RefusalCode::Past, detail.to_owned());
+                self.refuse_device(from, Mismatch::WentBack);
                 return Ok(());
             }
             Continuity::Cloned => {
-                let detail = "a copy of its library runs elsewhere. Stop one of the two, and invite that PC as \
-                a new device";
-                self.refuse(from, RefusalCode::Clone, detail.to_owned());
+                self.refuse_device(from, Mismatch::HasCopy);
                 return Ok(());
             }
         }
@@ -214,12 +214,16 @@ impl<S: Store> Engine<S> {
         from: DeviceId,
         code: RefusalCode,
         detail: &str,
+        mismatch: Option<Mismatch>,
     ) -> Result<(), NodeError> {
         tracing::warn!(device = %from, ?code, detail, "another device refuses this one");
         // The peer's hello has already shown which of the two must be updated. The peer's own text may not say that.
         let is_explained = code == RefusalCode::Version && self.peers.trouble(from).is_some();
-        if is_about_device(code) && !is_explained {
-            let trouble = format!("it refuses this device: {detail}");
+        if let Some(mismatch) = mismatch {
+            let trouble = messages::REFUSES.with_part("why", messages::about(mismatch));
+            self.peers.set_trouble(from, trouble);
+        } else if code == RefusalCode::Version && !is_explained {
+            let trouble = messages::REFUSES.with("why", detail);
             self.peers.set_trouble(from, trouble);
         }
         // `RefusalCode::Past` needs no action: this device has already learned from the peer's hello that its disk went
@@ -384,9 +388,7 @@ impl<S: Store> Engine<S> {
     ) -> Result<(), NodeError> {
         let (against, voters) = self.note_disagreement(from, height);
         tracing::error!(device = %from, height, %hash, against, "another device holds a different block");
-        let detail =
-            format!("its block {height} is {hash}, which differs from the block of this device");
-        self.refuse(from, RefusalCode::Fork, detail);
+        self.refuse_device(from, Mismatch::OtherBlock { height, hash });
         if against > voters / 2 {
             return Err(NodeError::Forked { height });
         }
@@ -461,40 +463,34 @@ impl<S: Store> Engine<S> {
         Ok(())
     }
 
-    /// Refuses a message of `from`: counts the refusal, and reports it to the peer and to the runner.
+    /// Refuses one message of `from`. The two go on working together, so the status does not show it.
     pub(super) fn refuse(&mut self, from: DeviceId, code: RefusalCode, detail: String) {
-        self.counts.refused += 1;
-        if is_about_device(code) {
-            self.peers.set_trouble(from, detail.clone());
-        }
-        let for_peer = detail.clone();
-        self.send(
-            from,
-            PeerMessage::Refused {
-                code,
-                detail: for_peer,
-            },
-        );
-        self.actions.push(Action::Refused { from, code, detail });
+        self.send_refusal(from, code, detail, None);
     }
-}
 
-/// Whether a refusal is about the state of the peer, not about a single message. Only such a refusal is shown as the
-/// peer's trouble in the status.
-fn is_about_device(code: RefusalCode) -> bool {
-    match code {
-        RefusalCode::Version
-        | RefusalCode::Household
-        | RefusalCode::Past
-        | RefusalCode::Clone
-        | RefusalCode::Fork
-        | RefusalCode::Other => true,
-        RefusalCode::Member
-        | RefusalCode::Ungreeted
-        | RefusalCode::Block
-        | RefusalCode::Edits
-        | RefusalCode::Flood
-        | RefusalCode::Unreadable => false,
+    /// Refuses the device `from` itself. The statuses of both devices say why.
+    fn refuse_device(&mut self, from: DeviceId, mismatch: Mismatch) {
+        let why = messages::about(mismatch);
+        self.send_refusal(from, mismatch.code(), why.to_string(), Some(mismatch));
+        self.peers.set_trouble(from, why);
+    }
+
+    /// Counts a refusal, and reports it to the peer and to the runner.
+    fn send_refusal(
+        &mut self,
+        from: DeviceId,
+        code: RefusalCode,
+        detail: String,
+        mismatch: Option<Mismatch>,
+    ) {
+        self.counts.refused += 1;
+        let refusal = PeerMessage::Refused {
+            code,
+            detail: detail.clone(),
+            mismatch,
+        };
+        self.send(from, refusal);
+        self.actions.push(Action::Refused { from, code, detail });
     }
 }
 

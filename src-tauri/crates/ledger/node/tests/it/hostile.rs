@@ -61,7 +61,7 @@ impl Stranger {
     /// Waits until it is refused for this reason. Returns the text of the refusal.
     async fn refused(&mut self, reason: RefusalCode) -> String {
         let refusal = |message| match message {
-            PeerMessage::Refused { code, detail } if code == reason => Some(detail),
+            PeerMessage::Refused { code, detail, .. } if code == reason => Some(detail),
             _ => None,
         };
         self.hears(&format!("refused as {reason:?}"), refusal).await

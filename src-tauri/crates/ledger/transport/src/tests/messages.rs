@@ -7,7 +7,8 @@ use proptest::prelude::*;
 
 use super::{batch, block, every_message};
 use crate::{
-    DecodeError, EncodeError, Hello, MESSAGE_BYTES_MAX, PeerMessage, Protocol, RefusalCode,
+    DecodeError, EncodeError, Hello, MESSAGE_BYTES_MAX, Mismatch, PeerMessage, Protocol,
+    RefusalCode,
 };
 
 #[test]
@@ -89,6 +90,7 @@ fn an_oversized_message_is_not_sent() {
     let message = PeerMessage::Refused {
         code: RefusalCode::Past,
         detail: "ü".repeat(10_000),
+        mismatch: None,
     };
     let read = PeerMessage::decode(message.encode().unwrap().into_bytes());
     assert!(
@@ -129,11 +131,34 @@ fn invalid_messages_give_distinct_errors() {
 }
 
 #[test]
+fn the_reason_why_a_device_is_refused_arrives_with_its_values() {
+    for mismatch in [
+        Mismatch::OtherHousehold(kinfolio_chain::HouseholdId([7; 32])),
+        Mismatch::IsCopy,
+        Mismatch::HasCopy,
+        Mismatch::WentBack,
+        Mismatch::OtherBlock {
+            height: 0,
+            hash: kinfolio_chain::BlockHash([9; 32]),
+        },
+    ] {
+        let message = PeerMessage::Refused {
+            code: mismatch.code(),
+            detail: String::new(),
+            mismatch: Some(mismatch),
+        };
+        let read = PeerMessage::decode(message.encode().unwrap().into_bytes());
+        assert_eq!(read, Ok(message));
+    }
+}
+
+#[test]
 fn a_refusal_with_an_unknown_reason_keeps_its_text() {
     let refused = PeerMessage::decode(Bytes::from_static(b"\x72\x06\x08\x63\x12\x02no"));
     let expected = PeerMessage::Refused {
         code: RefusalCode::Other,
         detail: "no".to_owned(),
+        mismatch: None,
     };
     assert_eq!(refused, Ok(expected));
 }

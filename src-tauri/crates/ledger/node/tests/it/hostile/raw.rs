@@ -103,7 +103,7 @@ impl Raw {
     pub(super) async fn refused(&mut self, reason: RefusalCode) -> String {
         loop {
             match self.next().await {
-                Ok(PeerMessage::Refused { code, detail }) if code == reason => return detail,
+                Ok(PeerMessage::Refused { code, detail, .. }) if code == reason => return detail,
                 Ok(_) => {}
                 Err(ended) => panic!("not refused as {reason:?}: {ended}"),
             }
