@@ -65,7 +65,7 @@ impl Files for FileProvider {
             FileKind::Original => provider.original(id, offset).boxed(),
             FileKind::Preview256 => provider.preview(id, PreviewSize::Small, offset).boxed(),
             FileKind::Preview1080 => provider.preview(id, PreviewSize::Large, offset).boxed(),
-            FileKind::Video | FileKind::EarlierVideo => provider.video(id, offset).boxed(),
+            FileKind::Video => provider.video(id, offset).boxed(),
 
             FileKind::BundleList | FileKind::Bundle => {
                 provider.served.bundles.serve(file, offset).boxed()

@@ -17,7 +17,6 @@ pub async fn fetch(replication: &Replication, photo: &PhotoFile) -> Option<Opene
         match opened.await {
             Ok(opened) => return Some(opened),
             Err(FetchError::NotThere) => {}
-            // Older versions do not know converted videos.
             Err(error) => tracing::debug!(%id, %device, %error, "cannot fetch a converted video"),
         }
     }

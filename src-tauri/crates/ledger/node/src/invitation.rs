@@ -77,11 +77,6 @@ pub enum ParseInvitationError {
     /// The invitation has a format that only a newer version knows.
     #[error("the invitation was created by a newer version of Kinfolio. Update this device")]
     Version,
-    /// The invitation has a format that is no longer used.
-    #[error(
-        "the invitation was created by an older version of Kinfolio. Update the device that invites, and invite again"
-    )]
-    Older,
 }
 
 impl Invitation {
@@ -167,7 +162,6 @@ impl Invitation {
         let mut rest = bytes;
         match take::<1>(&mut rest)? {
             [FORMAT_VERSION] => {}
-            [version] if version < FORMAT_VERSION => return Err(ParseInvitationError::Older),
             _ => return Err(ParseInvitationError::Version),
         }
         let role = match take::<1>(&mut rest)? {

@@ -24,8 +24,6 @@ const ANSWER_MAX: Duration = Duration::from_secs(60);
 #[derive(Debug, Default)]
 pub(crate) struct InTransit {
     sent: u64,
-    /// Versions before 0.3 confirm nothing.
-    pub(crate) peer_confirms: bool,
     /// Each with its number, and the time when it was queued.
     unconfirmed: VecDeque<(u64, Instant, Bytes)>,
     /// Each with the time from which it may be repeated.
@@ -36,7 +34,7 @@ impl InTransit {
     /// Counts a message as sent, or returns false if it is to be dropped.
     pub(crate) fn admit(&mut self, now: Instant, message: &Bytes) -> bool {
         self.arrived_late.retain(|(until, _)| *until > now);
-        if message.len() >= LARGE_BYTES && self.peer_confirms {
+        if message.len() >= LARGE_BYTES {
             // The first byte is the tag of the message's kind.
             let is_in_the_way = |(_, since, other): &(u64, Instant, Bytes)| {
                 other[0] == message[0] && (now > *since + LATE || other == message)
@@ -55,7 +53,6 @@ impl InTransit {
 
     /// The peer has read this many messages.
     pub(crate) fn confirm(&mut self, now: Instant, received: u64) {
-        self.peer_confirms = true;
         let count = self
             .unconfirmed
             .partition_point(|(number, ..)| *number < received);
@@ -82,7 +79,6 @@ mod tests {
         let mut link = InTransit::default();
         let start = Instant::now();
         let at = |seconds| start + Duration::from_secs(seconds);
-        link.confirm(at(0), 0);
         assert!(link.admit(at(0), &large(1, 0)));
         assert!(!link.admit(at(0), &large(1, 0)));
         assert!(!link.admit(at(1), &large(1, 1)));
@@ -94,17 +90,13 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_dropped_on_a_fast_link_or_for_a_released_version() {
-        for confirms in [true, false] {
-            let mut link = InTransit::default();
-            let start = Instant::now();
-            for round in 1..5 {
-                let now = start + Duration::from_secs(round);
-                assert!(link.admit(now, &large(1, 0)) && link.admit(now, &large(1, 1)));
-                if confirms {
-                    link.confirm(now, 2 * round);
-                }
-            }
+    fn nothing_is_dropped_on_a_fast_link() {
+        let mut link = InTransit::default();
+        let start = Instant::now();
+        for round in 1..5 {
+            let now = start + Duration::from_secs(round);
+            assert!(link.admit(now, &large(1, 0)) && link.admit(now, &large(1, 1)));
+            link.confirm(now, 2 * round);
         }
     }
 }

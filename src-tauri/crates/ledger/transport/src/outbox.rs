@@ -157,7 +157,7 @@ pub(crate) struct LinkState {
     in_transit: Mutex<InTransit>,
     /// The fields of the next frame, and the task that sends it.
     connections_wanted: AtomicU32,
-    next: AtomicU64,
+    received: AtomicU64,
     writer: AtomicWaker,
     queued: AtomicUsize,
     why: OnceLock<DownReason>,
@@ -178,7 +178,7 @@ impl LinkState {
             requests: Semaphore::new(0),
             in_transit: Mutex::default(),
             connections_wanted: AtomicU32::new(0),
-            next: AtomicU64::new(1),
+            received: AtomicU64::new(0),
             writer: AtomicWaker::new(),
             queued: AtomicUsize::new(0),
             why: OnceLock::new(),
@@ -197,9 +197,9 @@ impl LinkState {
         (link, sender, outbound)
     }
 
-    /// Whether the link is up, and its peer is not a version before 0.3, which ignores the request.
-    pub(crate) fn may_dial_back(&self) -> bool {
-        !self.closed.is_cancelled() && self.in_transit.lock().peer_confirms
+    /// Whether neither side has closed the link.
+    pub(crate) fn is_up(&self) -> bool {
+        !self.closed.is_cancelled()
     }
 
     /// Asks the peer for a reverse connection, ahead of the queued messages.
@@ -210,14 +210,16 @@ impl LinkState {
 
     /// Tells the peer how many of its messages were read.
     pub(crate) fn confirm(&self, received: u64) {
-        self.next.store(received + 1, Ordering::Relaxed);
+        self.received.store(received, Ordering::Relaxed);
         self.writer.wake();
     }
 
     /// Takes what a frame says besides its messages.
     pub(crate) fn note(&self, frame: &Frame) {
-        if let Some(received) = frame.next.checked_sub(1) {
-            self.in_transit.lock().confirm(Instant::now(), received);
+        if frame.received > 0 {
+            self.in_transit
+                .lock()
+                .confirm(Instant::now(), frame.received);
         }
         if frame.connections_wanted > 0 {
             let room = REQUESTS_MAX.saturating_sub(self.requests.available_permits());
@@ -265,7 +267,7 @@ impl Stream for Outbound {
         let mut frame = Frame {
             messages: Vec::new(),
             connections_wanted: self.link.connections_wanted.swap(0, Ordering::Relaxed),
-            next: self.link.next.swap(0, Ordering::Relaxed),
+            received: self.link.received.swap(0, Ordering::Relaxed),
         };
         // These get their own frame, because a large one is read only when it is complete.
         if frame == Frame::default() {

@@ -2,9 +2,6 @@
 //!
 //! A cloud gets each photo, or each part of a video, at full speed with pauses in between, so there the limit holds on
 //! average. The time left for sending counts all that the devices in reach lack, even if they get some of it elsewhere.
-//!
-//! Versions before 0.3 fetch files from a paused device too, within its limit. Files from or to one of them travel only
-//! if the device that wants them can dial, and they close slow connections by their own rule.
 
 use std::collections::VecDeque;
 use std::io;

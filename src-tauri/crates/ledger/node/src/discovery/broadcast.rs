@@ -24,8 +24,7 @@ const PREFIX: &[u8] = b"kinfolio";
 const ANNOUNCEMENT: u8 = 0;
 /// The kind of packet that answers an announcement or a question. It is sent only to the device that asked.
 const REPLY: u8 = 1;
-/// The kind of packet with which a new device asks who is there. Version 0.4 takes it for a stranger's reply, and
-/// ignores it.
+/// The kind of packet with which a new device asks who is there.
 const QUESTION: u8 = 2;
 
 /// A question is repeated, because Wi-Fi loses broadcasts.

@@ -17,12 +17,9 @@ const ADDRESS_BYTES_MAX: usize = 260;
 
 pub(crate) fn contact_to_wire(contact: &Contact) -> proto::Contact {
     let addresses = contact.addresses.iter().take(ADDRESSES_MAX);
-    // The first released version refuses a message that has a name among the addresses.
-    let (names, addresses): (Vec<_>, Vec<_>) = addresses.partition(|one| one.is_name());
     proto::Contact {
         device: bytes(&contact.device.0),
-        addresses: addresses.iter().map(ToString::to_string).collect(),
-        names: names.iter().map(ToString::to_string).collect(),
+        addresses: addresses.map(ToString::to_string).collect(),
     }
 }
 
@@ -32,18 +29,13 @@ pub(crate) fn contacts(contacts: Vec<proto::Contact>) -> Result<Vec<Contact>, De
 }
 
 fn contact(contact: proto::Contact) -> Result<Contact, DecodeError> {
-    let count = contact.names.len() + contact.addresses.len();
-    check_len("the addresses", count, ADDRESSES_MAX)?;
+    check_len("the addresses", contact.addresses.len(), ADDRESSES_MAX)?;
     let device = DeviceId(id("the device", &contact.device)?);
     let address = |text: String| {
         check_len("an address", text.len(), ADDRESS_BYTES_MAX)?;
         text.parse().map_err(|_| DecodeError::Address(text))
     };
-    let addresses = contact
-        .names
-        .into_iter()
-        .chain(contact.addresses)
-        .map(address);
+    let addresses = contact.addresses.into_iter().map(address);
     Ok(Contact {
         device,
         addresses: addresses.collect::<Result<_, _>>()?,

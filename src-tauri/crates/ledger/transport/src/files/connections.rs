@@ -240,7 +240,7 @@ impl FileConnections {
             peer.waiting.retain(|other| !other.is_closed());
             peer.waiting.push_back(waiter);
             peer.links()
-                .find(|link| link.dialled.is_none() && link.may_dial_back())
+                .find(|link| link.dialled.is_none() && link.is_up())
         });
         let link = link.ok_or_else(Vec::new)?;
         link.ask_for_connection();

@@ -178,7 +178,6 @@ async fn a_few_unreadable_messages_pass_and_many_end_the_link() {
         matches!(why, DownReason::Unreadable { count, .. } if count == UNREADABLE_MAX + 1),
         "{why:?}"
     );
-    assert_eq!(replies.message().await.unwrap().unwrap().next, 1);
     let last = replies.message().await.unwrap_err();
     assert_eq!(last.code(), Code::Aborted);
     assert!(last.message().contains("could not be read"), "{last:?}");

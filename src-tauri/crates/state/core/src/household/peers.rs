@@ -22,9 +22,6 @@ pub enum FileKind {
     Preview256 = 2,
     /// A preview whose longest edge has 1080 pixels.
     Preview1080 = 3,
-    /// The number by which earlier versions ask for [`FileKind::Video`]. The videos that those versions convert have
-    /// pale colours, so this version never asks with it.
-    EarlierVideo = 4,
     /// The household's secrets, which belong to no photo.
     Secrets = 5,
     /// What was recognised in all photos.
@@ -40,13 +37,12 @@ pub enum FileKind {
 }
 
 impl FileKind {
-    /// The kind of a requested file. `None` if only a later version knows it.
+    /// The kind of a requested file. `None` if there is no such kind.
     pub fn of(file: FileRef) -> Option<Self> {
         [
             Self::Original,
             Self::Preview256,
             Self::Preview1080,
-            Self::EarlierVideo,
             Self::Video,
             Self::Secrets,
             Self::Findings,

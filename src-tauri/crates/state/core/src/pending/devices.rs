@@ -109,7 +109,7 @@ impl Device<'_> {
         ))
     }
 
-    /// Downloads a list or a bundle. `None` if the device has gone, or runs a version without bundles.
+    /// Downloads a list or a bundle. `None` if the device has gone, or does not send it.
     async fn fetch(&self, file: FileRef, offset: u64) -> Option<Bytes> {
         read_whole(
             self.0.fetch(self.1, file, offset).await.ok()?,
@@ -144,7 +144,7 @@ pub async fn has_heard_all(core: &Core) -> Result<bool> {
                         .map_err(LibraryError::Submit)?
                         .contains(&Holding::Missing)
                 }
-                // An older version offers no list, but its status says how many edits are pending.
+                // The list cannot be fetched, but the device's last report says how many edits are pending.
                 None => node
                     .status()
                     .members
