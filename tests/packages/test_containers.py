@@ -124,16 +124,18 @@ class Cluster:
         self.running[name] = Container(self.folder / f"{name}-{self.started}", self.root, process, mounts, network)
         self.case.addCleanup(self.running[name].stop)
 
-    def ask(self, name, path, *more):
+    def ask(self, name, path, *more, scheme="http"):
         """The body of a successful answer, or None."""
         assert self.running[name].process.poll() is None, self.running[name].log.read_text()
         [port] = [one["containerPort"] for one in self.container["ports"] if one["name"] == "http"]
         curl = ["curl", "--silent", "--fail", "--noproxy", "*", "--max-time", "10", *more]
-        done = attempt("ip", "netns", "exec", self.router, *curl, f"http://{self.addresses[name]}:{port}{path}")
+        done = attempt("ip", "netns", "exec", self.router, *curl, f"{scheme}://{self.addresses[name]}:{port}{path}")
         return done.stdout if done.returncode == 0 else None
 
     def api(self, name, path, *more):
-        answer = self.ask(name, f"/api/v1{path}", "--header", f"Authorization: Bearer {self.token}", *more)
+        # A token needs TLS. The router has not got the household's certificate.
+        options = ["--insecure", "--header", f"Authorization: Bearer {self.token}", *more]
+        answer = self.ask(name, f"/api/v1{path}", *options, scheme="https")
         return json.loads(answer) if answer else {}
 
     def wait_for_probes(self, name):

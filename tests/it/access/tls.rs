@@ -83,7 +83,7 @@ fn system_beyond_loopback_only_the_admin_token_works_without_tls() {
     let [plain, tls] = ["http", "https"].map(|scheme| format!("{scheme}://{api}/api/v1"));
     check(
         ask(node.token(), &format!("{plain}/timeline"), &[]),
-        "200 OK",
+        "tls_required",
     );
     check(ask(&token, &format!("{tls}/timeline"), &[]), "200 OK");
     let forged = [

@@ -118,7 +118,7 @@ impl Client {
             Err(Problem::new(
                 StatusCode::FORBIDDEN,
                 "tls_required",
-                "passwords and named tokens need an encrypted connection: use https:// with the same address and port",
+                "passwords and tokens need an encrypted connection: use https:// with the same address and port",
             ))
         }
     }

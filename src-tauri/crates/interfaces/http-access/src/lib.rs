@@ -16,7 +16,7 @@ use axum::response::{IntoResponse, Response};
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::access::ScopeBody;
 use kinfolio_library::Library;
-use kinfolio_library::access::{self, AccessError, Credential, Grant, Scope, sessions, tokens};
+use kinfolio_library::access::{self, AccessError, Grant, Scope, sessions, tokens};
 use kinfolio_library::phones::{Sender, are_allowed};
 
 use client::{Client, TrustedProxy};
@@ -54,10 +54,7 @@ impl Guard {
     pub async fn check_token(&self, client: &Client, token: &str) -> Result<Grant, Problem> {
         match access::check_token(self.library.access(), token) {
             Ok(grant) => {
-                // Scripts of the first release send the admin token without TLS.
-                if grant.credential != Credential::AdminToken {
-                    client.expect_secure()?;
-                }
+                client.expect_secure()?;
                 self.throttle.token_accepted(client.address);
                 Ok(grant)
             }
@@ -238,9 +235,7 @@ async fn check_network(
         (Caller::Token(token.into(), grant), grant)
     } else if let Some(session) = cookie::read(&guard.library, client, headers) {
         let grant = sessions::check(guard.library.access(), session)?;
-        if grant.credential != Credential::AdminToken {
-            client.expect_secure()?;
-        }
+        client.expect_secure()?;
         (Caller::Session(session.into(), grant), grant)
     } else {
         return Err(Problem::unauthorized(

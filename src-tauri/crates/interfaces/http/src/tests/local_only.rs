@@ -1,5 +1,6 @@
 //! Tests, on a real library, of routes that only the local window and command line may use.
 
+use std::net::Ipv4Addr;
 use std::os::unix::fs::PermissionsExt;
 use std::slice::from_ref;
 
@@ -7,6 +8,7 @@ use axum::Router;
 use axum::body::Body;
 use axum::http::{Method, Request, StatusCode, header};
 use http_body_util::BodyExt;
+use kinfolio_http_server::serve::Peer;
 use kinfolio_library::layout::Layout;
 use kinfolio_library::{Founding, Library, Token};
 use serde_json::{Value, json};
@@ -63,7 +65,11 @@ async fn ask(
     headers: &[(header::HeaderName, &str)],
     body: &Value,
 ) -> (StatusCode, Value) {
-    let mut request = Request::builder().method(method).uri(path);
+    let peer = Peer {
+        address: Ipv4Addr::LOCALHOST.into(),
+        is_tls: false,
+    };
+    let mut request = Request::builder().method(method).uri(path).extension(peer);
     request = request.header(header::CONTENT_TYPE, "application/json");
     for (name, value) in headers {
         request = request.header(name, *value);
