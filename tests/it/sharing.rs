@@ -1,8 +1,10 @@
 //! Several processes and one library: the node owns it, commands find the node.
 
 use std::fs;
+use std::io::{BufRead, BufReader, Write};
 use std::os::unix::ffi::OsStrExt;
 use std::os::unix::fs::{FileTypeExt, PermissionsExt};
+use std::os::unix::net::{UnixListener, UnixStream};
 
 use harness::library::Household;
 use serde_json::json;
@@ -62,6 +64,46 @@ fn smoke_commands_are_sent_to_the_node_that_owns_the_library() {
     assert!(home.root().join("api.sock").exists());
     assert_eq!(home.json(["status"])["tip"], status["tip"]);
     assert!(home.serve().terminate().success());
+}
+
+#[test]
+fn system_a_command_sends_nothing_to_a_node_of_another_version() {
+    let home = Household::found();
+    let socket = home.root().join("api.sock");
+    let listener = UnixListener::bind(&socket).unwrap();
+    let node = std::thread::spawn(move || {
+        let mut requests = Vec::new();
+        for stream in listener.incoming() {
+            let stream = stream.unwrap();
+            let lines = BufReader::new(&stream).lines().map_while(Result::ok);
+            let head: Vec<_> = lines.take_while(|line| !line.is_empty()).collect();
+            match head.first() {
+                Some(line) if line == "end" => break,
+                Some(line) => requests.push(line.clone()),
+                // The command only tries whether a node listens.
+                None => continue,
+            }
+            let body = json!({ "status": "ok", "version": "0.5.0" }).to_string();
+            let length = body.len();
+            write!(
+                &stream,
+                "HTTP/1.1 200 OK\r\ncontent-length: {length}\r\n\r\n{body}"
+            )
+            .unwrap();
+        }
+        requests
+    });
+
+    let refused = home.run(["edit", "tag:lake", "--trash", "on"]);
+    writeln!(UnixStream::connect(&socket).unwrap(), "end").unwrap();
+    assert_eq!(node.join().unwrap(), ["GET /healthz HTTP/1.1"]);
+    assert_eq!(refused.code, Some(1));
+    let version = env!("CARGO_PKG_VERSION");
+    let advice = format!(
+        "Kinfolio 0.5.0 is running, but this command is Kinfolio {version}: restart the app or `kinfolio serve` with \
+        the same version, then try again"
+    );
+    assert!(refused.stderr.contains(&advice), "{}", refused.stderr);
 }
 
 #[test]

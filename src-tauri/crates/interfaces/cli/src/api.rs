@@ -21,8 +21,8 @@ use kinfolio_library::layout::Layout;
 use kinfolio_library::rebuilding::Reporter;
 use kinfolio_library::{Library, LibraryError, household};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
-use serde::Serialize;
 use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 use tower::ServiceExt;
 
@@ -82,9 +82,11 @@ impl Api {
         loop {
             match socket::connect(&path).await {
                 Ok(Some(_)) => {
-                    return Ok(Self {
+                    let api = Self {
                         way: Connection::Socket(path),
-                    });
+                    };
+                    api.expect_own_version().await?;
+                    return Ok(api);
                 }
                 Ok(None) => {}
                 Err(source) => return Err(Failure::NodeUnreachable { path, source }),
@@ -101,6 +103,21 @@ impl Api {
                 }
                 Err(error) => return Err(error.into()),
             }
+        }
+    }
+
+    /// Fails if the node has another version, as it does after an update until it is restarted. It could understand a
+    /// request differently, and for example edit other photos, so no command is sent to it.
+    async fn expect_own_version(&self) -> Result<()> {
+        #[derive(Deserialize)]
+        struct Health {
+            version: String,
+        }
+        let Health { version } = self.get("/healthz").await?;
+        if version == env!("CARGO_PKG_VERSION") {
+            Ok(())
+        } else {
+            Err(Failure::OtherVersion { running: version })
         }
     }
 

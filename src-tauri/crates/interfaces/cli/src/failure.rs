@@ -121,9 +121,16 @@ pub(crate) enum Failure {
     /// A node runs but cannot be reached.
     #[error("Kinfolio runs but cannot be reached at {path} ({source}): restart it")]
     NodeUnreachable { path: PathBuf, source: io::Error },
+    /// The node that owns the library has another version than this command.
+    #[error(
+        "Kinfolio {running} is running, but this command is Kinfolio {}: restart the app or `kinfolio serve` with the \
+        same version, then try again",
+        env!("CARGO_PKG_VERSION")
+    )]
+    OtherVersion { running: String },
     /// The API returned an invalid response.
     #[error(
-        "the running Kinfolio sent an unexpected answer ({detail}): restart it, so that it has the same version as this command"
+        "the running Kinfolio sent an unexpected answer ({detail}): restart it, then try again"
     )]
     NotUnderstood { detail: String },
     /// A path to import or check does not exist.

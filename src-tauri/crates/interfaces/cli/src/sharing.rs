@@ -92,11 +92,15 @@ async fn agree<T: DeserializeOwned>(
 
 /// Warns before an import into these albums. It asks only at a terminal.
 pub(crate) async fn before_import(api: &Api, albums: &[String], output: &Output) -> Result<()> {
+    if albums.is_empty() {
+        return Ok(());
+    }
+    let Links { links, .. } = api.get("/api/v1/links").await?;
     for album in albums {
-        // A node of the first release has no links.
-        let links = api.get::<Links>("/api/v1/links").await;
-        let mut links = links.into_iter().flat_map(|all| all.links);
-        if links.any(|link| !link.expired && link.album == album.trim()) {
+        if links
+            .iter()
+            .any(|link| !link.expired && link.album == album.trim())
+        {
             let warning = format!("everybody with a link to “{album}” will see these photos");
             warn(&warning, output, !output.asks(false)).await?;
         }

@@ -245,22 +245,8 @@ impl Found {
             names: owned().collect(),
             query: query.map(str::to_owned),
         };
-        let answer = api.post::<_, NamesFound>("/api/v1/names", &body).await;
-        let answer = match answer {
-            // The running node has an older version, which treats names as words.
-            Err(Failure::Api(problem)) if matches!(problem.status, 404 | 405) => {
-                if let Some(name) = names.iter().find(|name| is_file_name(name)) {
-                    return Err(Failure::NoSuchName(format!(
-                        "the running node has an older version and cannot find photos by names such as “{}”: \
-                        restart it, or give photo ids",
-                        safe(name)
-                    )));
-                }
-                Vec::new()
-            }
-            answer => answer?.names,
-        };
-        let mut found: HashMap<_, _> = owned().zip(answer).collect();
+        let answer: NamesFound = api.post("/api/v1/names", &body).await?;
+        let mut found: HashMap<_, _> = owned().zip(answer.names).collect();
         for one in found.values_mut() {
             let is_meant = |photo: &NamedPhoto| photo.trashed == (meant == NameMatch::Trashed);
             if one.photos.iter().any(is_meant) {

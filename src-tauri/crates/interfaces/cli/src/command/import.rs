@@ -192,7 +192,7 @@ pub(crate) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Resu
 /// Says how much room the import needs. It is tried in any case, because many files may be in the library already.
 async fn print_room(api: &Api, body: &ImportBody) {
     let paths = body.paths.clone();
-    // A node of an earlier version cannot say.
+    // If a path cannot be read, the import itself says so.
     let Ok(room) = api
         .post::<_, ImportRoom>("/api/v1/import-room", &CheckBody { paths })
         .await

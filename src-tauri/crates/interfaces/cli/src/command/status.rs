@@ -4,7 +4,6 @@ mod line;
 pub(super) mod safety;
 
 use kinfolio_api_types::import::Imports;
-use kinfolio_api_types::ledger::summary::Summary;
 use kinfolio_api_types::ledger::{LedgerStatus, MemberBody, ReportBody};
 use kinfolio_api_types::safety::WaitReasonBody;
 use kinfolio_api_types::tasks::BucketBody;
@@ -77,10 +76,8 @@ fn describe(status: &LedgerStatus) -> String {
         grouped(status.pending),
         grouped(status.photos),
     );
-    // A server of an older version sends no summary.
-    let summary = Summary::of(status);
-    text.push_str(&line::describe(&summary));
-    text.push_str(&safety::describe(status, &summary));
+    text.push_str(&line::describe(&status.summary));
+    text.push_str(&safety::describe(status, &status.summary));
     text.push_str(&safety::describe_folders(status));
     if let Some(damage) = &status.damage {
         let count = counted(damage.files, "file", "files");

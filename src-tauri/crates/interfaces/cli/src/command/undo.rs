@@ -22,7 +22,7 @@ pub(crate) async fn run(api: &Api, args: &UndoArgs, output: &Output) -> Result<(
 }
 
 async fn undo(api: &Api, args: &UndoArgs, output: &Output) -> Result<UndoDone> {
-    // A node of an older version has no preview. Any other error is reported by the undo itself.
+    // If there is nothing to undo, the undo itself says so.
     if let Ok(foreseen) = api.get::<UndoForeseen>("/api/v1/undo").await
         && foreseen.gone > 0
     {
