@@ -187,16 +187,14 @@ fn albums_and_the_apps_timeline_are_in_the_order_in_which_the_photos_were_taken(
         rows.iter().map(name).collect::<String>()
     };
     assert_eq!(names("/api/v1/albums/Trip/photos", "photos"), "123");
-    assert_eq!(names("/api/v1/timeline/2025-07", "rows"), "231");
+    assert_eq!(names("/api/v1/timeline/2025-07", "rows"), "321");
+    // This parameter has no effect, but programs may send it.
     assert_eq!(
         names("/api/v1/timeline/2025-07?by_instant=true", "rows"),
         "321"
     );
     assert_eq!(
-        names(
-            "/api/v1/timeline/2025-07?by_instant=true&from=1&limit=1",
-            "rows"
-        ),
+        names("/api/v1/timeline/2025-07?from=1&limit=1", "rows"),
         "2"
     );
 }

@@ -62,7 +62,7 @@ export class HttpClient {
       ? data(api.GET('/api/v1/timeline/undated', { params: { query: { from, limit, group } } }))
       : data(
           api.GET('/api/v1/timeline/{month}', {
-            params: { path: { month }, query: { from, limit, group, dated, by_instant: true, stacks: true } },
+            params: { path: { month }, query: { from, limit, group, dated, stacks: true } },
           }),
         );
 

@@ -109,8 +109,6 @@ pub struct MonthPart {
     pub of_whole_photos: bool,
     /// Whether undated photos, and files that are no photos or videos, are left out.
     pub only_dated: bool,
-    /// Whether the photos of a day are ordered by their instants, and not by their local times.
-    pub by_instant: bool,
 }
 
 impl MonthPart {
@@ -123,17 +121,11 @@ impl MonthPart {
         } else {
             catalog
         };
-        if self.by_instant {
-            Ok(catalog.month_by_instant(month, from, limit, self.of_whole_photos)?)
-        } else if self.of_whole_photos {
-            Ok(catalog.whole_photo_month(month, from, limit)?)
-        } else {
-            Ok(catalog.month(month, from, limit)?)
-        }
+        Ok(catalog.month_by_instant(month, from, limit, self.of_whole_photos)?)
     }
 }
 
-/// The photos of a part of a month, newest first.
+/// The photos of a part of a month, newest first. Within a day, that is the order of their instants.
 ///
 /// # Errors
 /// The catalogue cannot be read.

@@ -67,8 +67,8 @@ pub struct MonthParams {
     /// `true`: a month leaves out undated photos, and files that are no photos or videos.
     #[serde(default)]
     pub dated: bool,
-    /// `true`: the photos of each day are in the order in which they were taken, also if their clocks were in different
-    /// time zones. Otherwise they are ordered by `taken_at` without its offset.
+    /// Has no effect: the photos of each day are always in the order in which they were taken, also if their clocks
+    /// were in different time zones.
     #[serde(default)]
     pub by_instant: bool,
     /// `true`: `burst` names a stack, which has the similar shots that one camera took within half a minute.

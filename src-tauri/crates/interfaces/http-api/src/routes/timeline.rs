@@ -79,7 +79,6 @@ fn part(month: YearMonth, params: &MonthParams) -> Result<MonthPart, Problem> {
         limit: bounded(params.limit, u32::MAX, u32::MAX)?,
         of_whole_photos: params.group,
         only_dated: params.dated,
-        by_instant: params.by_instant,
     })
 }
 
