@@ -161,8 +161,8 @@ export class Connection {
   private goOffline(): void {
     const wasOnline = this.online;
     this.online = false;
-    // What has just failed can be read from the copy. An older PC may have dropped photos from it.
-    if (this.offline.leave() && (wasOnline || this.offline.isPcOlder)) this.host.catchUp();
+    // What has just failed can be read from the copy.
+    if (this.offline.leave() && wasOnline) this.host.catchUp();
   }
 
   /** A browser that may not use the library keeps none of its photos. */

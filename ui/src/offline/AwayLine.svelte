@@ -2,12 +2,10 @@
   import { getConnection } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { FROM_DEVICE } from './names';
 
   const { offline, phone } = getConnection();
 
   const sentence = $derived.by(() => {
-    if (offline.isPcOlder) return t('offline.older');
     if (offline.asOf === null) return t('offline.undated');
     const when = texts.moment(new Date(offline.asOf).toISOString(), {
       day: 'numeric',
@@ -24,9 +22,7 @@
 <footer data-testid="away-line" data-needs-footer>
   <Icon name="clock" size={14} />
   <p role="status">{sentence}</p>
-  {#if offline.isPcOlder}
-    <a href="/?{FROM_DEVICE}" data-testid="open-older">{t('offline.older.open')}</a>
-  {:else if other}
+  {#if other}
     <button data-testid="phone-other" onclick={() => location.assign(phone.addressAt(other.url))}>
       {t('offline.other', { device: texts.isolated(other.device ?? other.url) })}
     </button>
@@ -57,7 +53,6 @@
     text-overflow: ellipsis;
   }
 
-  a,
   button {
     display: grid;
     flex: none;
@@ -65,6 +60,5 @@
     height: 100%;
     color: var(--accent);
     font-weight: 600;
-    text-decoration: none;
   }
 </style>

@@ -44,13 +44,11 @@ async function get<T>(path: string, waitMs = ANSWER_MS): Promise<T> {
   return (await response.json()) as T;
 }
 
-/** The months. Every version answers this quickly, so it also tells whether a PC is there. */
+/** The months. A PC answers this quickly, so it also tells whether a PC is there. */
 export const askTimeline = () => get<Timeline>(`timeline?${WHOLE}`, REACH_MS);
 
-/** The PC's index with its tag, unless it has the tag `known`. Version 0.4 has no index. */
-export async function askIndex(
-  known?: string,
-): Promise<'same' | 'older' | 'failed' | [OfflineIndex, string]> {
+/** The PC's index with its tag, unless it has the tag `known`. */
+export async function askIndex(known?: string): Promise<'same' | 'failed' | [OfflineIndex, string]> {
   const response = await fetch('/api/v1/offline', {
     cache: 'no-store',
     headers: known === undefined ? {} : { 'if-none-match': known },
@@ -58,7 +56,6 @@ export async function askIndex(
   });
   if (response.status === 304) return 'same';
   if (response.status === 401) throw new Refused();
-  if (response.status === 404) return 'older';
   if (!response.ok) return 'failed';
   return [(await response.json()) as OfflineIndex, response.headers.get('etag') ?? ''];
 }
@@ -86,7 +83,7 @@ export async function askChanges(
 async function askMonth(month: string): Promise<Part> {
   if (month === UNDATED) return { rows: (await get<Month>('timeline/undated?group=true')).rows };
   const [{ rows }, { days }] = await Promise.all([
-    get<Month>(`timeline/${month}?${WHOLE}&by_instant=true&stacks=true`),
+    get<Month>(`timeline/${month}?${WHOLE}&stacks=true`),
     get<MonthDays>(`timeline/${month}/days?${WHOLE}`),
   ]);
   return { rows, days };
@@ -109,8 +106,8 @@ async function askAlbum(name: string): Promise<Part> {
   }
 }
 
-/** The ids of all photos in the timeline, with requests that version 0.4 answers. */
-export async function askIdsOfOlderDevice({ months }: Timeline): Promise<Set<string>> {
+/** The ids of all photos in the timeline. */
+export async function askShownIds({ months }: Timeline): Promise<Set<string>> {
   const ids = new Set<string>();
   for (const path of [...months.map(({ month }) => `${month}?${WHOLE}`), 'undated?group=true']) {
     for (const { id } of (await get<Month>(`timeline/${path}`)).rows) ids.add(id);

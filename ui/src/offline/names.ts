@@ -15,9 +15,6 @@ export const PICTURES_CACHES = [...'0123456789abcdef'].map((digit) => PICTURES_C
 /** A parameter of a preview's address that only the service worker knows. It then never asks a PC. */
 export const ONLY_STORED = 'stored';
 
-/** A parameter of the app's address. The app then comes from the PC, whichever version that has. */
-export const FROM_DEVICE = 'from-pc';
-
 export const WORKER_PATH = '/worker.js';
 
 export const isOfPhoto = (path: string): boolean => path.startsWith(PHOTOS_PATH);

@@ -10,7 +10,7 @@ import { api } from '../backend/http';
 import { previews } from '../backend/previews.svelte';
 import type { Row, Timeline } from '../backend/types';
 import { t } from '../i18n/i18n';
-import { askChanges, askIdsOfOlderDevice, askIndex, askTimeline, Refused, type Changes } from './asking';
+import { askChanges, askIndex, askShownIds, askTimeline, Refused, type Changes } from './asking';
 import { readContents, readProgress, type Contents, type Progress } from './lists';
 import { isStorageFull } from './pictures';
 import { answerFromCopy, rowFromCopy } from './reading';
@@ -52,8 +52,6 @@ export class Offline {
   wasCleared = $state(false);
   /** Whether not even the lists fit into the browser's storage. */
   hasNoRoom = $state(false);
-  /** Whether the PC that answers has a version that this app cannot use. */
-  isPcOlder = $state(false);
 
   private isOfFamily = $state(false);
   private contents: Contents | null = null;
@@ -125,7 +123,7 @@ export class Offline {
     return this.isRead;
   }
 
-  /** Goes back from the copy to a PC. Throws `unreachable` unless one answers that this app can use. */
+  /** Goes back from the copy to a PC. Throws `unreachable` unless one answers. */
   reach(): Promise<void> {
     this.reaching ??= this.askForPc().finally(() => (this.reaching = null));
     return this.reaching;
@@ -218,15 +216,11 @@ export class Offline {
 
   private async askForPc(): Promise<void> {
     try {
-      const timeline = await askTimeline();
-      this.isPcOlder = (await askIndex(this.contents?.tag)) === 'older';
-      if (this.isPcOlder) await this.inTurn(() => this.compareWithoutIndex(timeline));
+      await askTimeline();
     } catch (error) {
-      this.isPcOlder = false;
       if (error instanceof Refused) await this.inTurn(() => this.leaveForGood());
       throw new BackendError('unreachable', t('app.unreachable'));
     }
-    if (this.isPcOlder) throw new BackendError('unreachable', t('offline.older'));
     previews.onlyStored = false;
     // Hidden photos go now, and do not wait until the app has loaded all else.
     void this.update();
@@ -263,7 +257,7 @@ export class Offline {
     // Another tab may have changed the copy, or the browser may have deleted it.
     const before = await readContents();
     const index = await askIndex(before?.tag);
-    if (index === 'older' || index === 'failed') return this.compareWithoutIndex(await askTimeline());
+    if (index === 'failed') return this.compareWithoutIndex(await askTimeline());
     if (index === 'same' && before) {
       this.contents = before;
       this.confirm(Date.now());
@@ -279,7 +273,7 @@ export class Offline {
 
   private async compareWithoutIndex(timeline: Timeline): Promise<void> {
     if (!this.contents || timeline.height === this.comparedHeight) return;
-    await this.apply(await limitedTo(await askIdsOfOlderDevice(timeline), this.contents));
+    await this.apply(await limitedTo(await askShownIds(timeline), this.contents));
     this.comparedHeight = timeline.height;
   }
 

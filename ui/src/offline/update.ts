@@ -103,8 +103,8 @@ export async function fill(
 }
 
 /**
- * The copy without the photos that a PC with version 0.4 does not show. That version has no index, so nothing is added.
- * The changed parts lose their tags, and the next newer PC replaces them.
+ * The copy without the photos that the PC no longer shows. A PC that fails to make its index must not leave a hidden
+ * photo on the phone. Nothing is added. The changed parts lose their tags, so that the next index replaces them.
  */
 export async function limitedTo(shown: ReadonlySet<string>, before: Contents): Promise<Changes> {
   const parts = await partsOf({ contents: before, changed: new Map() });

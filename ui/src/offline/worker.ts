@@ -5,7 +5,7 @@
  * The build writes the list of files into this script. So a PC with another version has another script, and the
  * browser installs that.
  */
-import { APP_CACHE_PREFIX, FROM_DEVICE, isOfPhoto, ONLY_STORED, storedPicture } from './names';
+import { APP_CACHE_PREFIX, isOfPhoto, ONLY_STORED, storedPicture } from './names';
 
 declare const KINFOLIO_APP: { hash: string; files: string[] };
 
@@ -33,7 +33,7 @@ self.addEventListener('activate', (event) => event.waitUntil(activate()));
 self.addEventListener('fetch', (event) => {
   const { request } = event;
   const url = new URL(request.url);
-  if (request.method !== 'GET' || url.origin !== location.origin || url.searchParams.has(FROM_DEVICE)) return;
+  if (request.method !== 'GET' || url.origin !== location.origin) return;
   if (files.includes(url.pathname)) event.respondWith(appFile(url.pathname, request));
   else if (isOfPhoto(url.pathname) && request.mode !== 'navigate') event.respondWith(ofPhoto(url, request));
 });

@@ -45,7 +45,7 @@ export class Sending {
   isOffline = $state(false);
   /** The number of photos from a camera that have no position. */
   unplaced = $state(0);
-  /** Of all that this phone has ever sent. Null if the PC does not say it. */
+  /** Of all that this phone has ever sent. Null until a PC has said it. */
   safety = $state.raw<OwnSafety | null>(null);
 
   /** The token of the link. Empty if the phone has only its cookie. */
@@ -93,7 +93,7 @@ export class Sending {
     await (await awake)?.release();
   }
 
-  /** A PC with version 0.4 does not know these routes. The page then says nothing about safety. */
+  /** Asks which of the sent photos are safe. */
   async askSafety(): Promise<void> {
     if (this.isAskingSafety) return;
     this.isAskingSafety = true;

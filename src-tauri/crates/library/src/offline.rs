@@ -1,8 +1,9 @@
 //! Tells a phone which parts of its copy of the library have changed.
 //!
 //! The phone keeps each month and each album as the usual routes return them. The index has a tag for each of these
-//! parts, which changes with the part's photos. Tags depend only on what is shown, so all devices give the same ones,
-//! and a phone that reaches another PC fetches nothing again. Hidden photos are never in them.
+//! parts, which changes with the part's photos. Tags depend only on what is shown and on the program's version, so all
+//! devices give the same ones, and a phone that reaches another PC fetches nothing again. Hidden photos are never in
+//! them.
 
 use std::fmt::Debug;
 use std::sync::Arc;
@@ -102,7 +103,9 @@ fn photos_tag(view: &View, ids: &[FileHash]) -> Result<String> {
     Ok(tag)
 }
 
-/// Another version may print a value differently. That only makes phones fetch the part again.
+/// The tag covers the program's version, because an update can list the same photos differently, for example in other
+/// stacks. A phone then fetches each list once more, and keeps its previews.
 fn tag_of(value: &impl Debug) -> String {
-    hex::encode(&Sha256::digest(format!("{value:?}"))[..8])
+    let version = env!("CARGO_PKG_VERSION");
+    hex::encode(&Sha256::digest(format!("{version} {value:?}"))[..8])
 }
