@@ -296,7 +296,7 @@ fn merge_unless_conflicting(to: &mut PhotoChange, other: PhotoChange) -> Option<
 /// Takes the values out of `incoming` that say how a photo is shown, and returns them as changes with the files that
 /// each is for. A value that somebody has set before is dropped.
 ///
-/// The adjustments and the visibility become separate edits, because older devices skip an edit that hides or archives.
+/// The adjustments and the visibility become separate edits, because only the visibility is for all files of the photo.
 fn take_display_changes(
     view: &View,
     photo: &PhotoFile,

@@ -12,7 +12,7 @@
 //! A disk that is not connected changes nothing.
 //!
 //! A file in place does not count as a copy, so a phone that has the same photo sends it until the household has a
-//! copy. Devices with a release before 0.3 call such a photo lost until then.
+//! copy.
 
 mod absences;
 mod deleted;

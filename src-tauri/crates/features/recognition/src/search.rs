@@ -54,8 +54,8 @@ impl Findings for Recognizer {
         let text = text.to_owned();
         let add = move || {
             let state = &here.state;
-            // With a model that people have added, `-about:` does not exclude unanalysed photos. Released versions
-            // behave so, and stored searches must keep their meaning.
+            // With a model that people have added, `-about:` does not exclude unanalysed photos. Stored searches
+            // rely on that, and must keep their meaning.
             let find_unanalysed = || {
                 if needs_unanalysed && !state.models.has_own_scenes() {
                     unanalysed(state, &here.projection().view())

@@ -43,7 +43,7 @@ pub(crate) struct Record {
     /// earlier one wins.
     pub(crate) made: (i64, [u8; 16]),
     pub(crate) findings: Findings,
-    /// For a video, a JPEG of each face. They follow the record in the log, where versions before bbfd3aa ignore them.
+    /// For a video, a JPEG of each face. They follow the record in the log.
     #[serde(skip)]
     pub(crate) portraits: Box<[Vec<u8>]>,
 }

@@ -326,7 +326,7 @@ pub(super) fn action_kind(
     match action_kind {
         ActionKind::Added => (UndoneWhat::Added, None, None),
         ActionKind::Changed(change) => (UndoneWhat::Changed, Some((&**change).into()), None),
-        // Programs for the first released version know no other kinds.
+        // Reading files again changes photos too. The field `reread` tells the two apart.
         ActionKind::Reread => (UndoneWhat::Changed, None, None),
         ActionKind::LabelMade { list, label } => {
             let made = MovedBody {

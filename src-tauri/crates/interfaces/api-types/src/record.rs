@@ -370,7 +370,7 @@ fn taken_source(source: TakenSource) -> &'static str {
     }
 }
 
-/// The whole manufacturer and the model. The first release returned it as `camera`.
+/// The whole manufacturer and the model.
 fn camera(make: &str, model: &str) -> Option<String> {
     let make = make.trim();
     let model = model.trim();

@@ -100,7 +100,7 @@ fn complete_operation(method: &Method, route: &str, operation: &mut Value) {
             *response = json!({ "$ref": "#/components/responses/Problem" });
         }
     }
-    // The first release declared only this.
+    // Any other error, such as a full disk, has the same form.
     operation["responses"]["default"] = json!({ "$ref": "#/components/responses/Problem" });
     for response in operation["responses"]
         .as_object_mut()

@@ -11,8 +11,7 @@
 //! All values are limited, because files can contain anything. This module does not depend on the catalogue or on how
 //! the details are used.
 //!
-//! A title without a caption becomes the caption, because devices and scripts from before version 0.3 find it only
-//! there.
+//! A title without a caption becomes the caption, because it is the only text that the photo has.
 
 mod album_place;
 mod library_entry;
@@ -61,7 +60,7 @@ pub struct Described {
     /// The captions from Takeout's JSON and Picasa's notes that `caption` takes precedence over. The library stores the
     /// file and its XMP sidecar whole, but not these sources, so their captions have to be kept in the photo's history.
     pub overruled_captions: Vec<String>,
-    /// The title. One that comes without a caption becomes the caption, as in versions before bbfd3aa.
+    /// The title. One that comes without a caption becomes the caption.
     pub title: Option<String>,
     /// The names of the place that a person typed, from the smallest to the largest.
     pub typed_place: Option<String>,
@@ -167,7 +166,7 @@ pub struct DetailSources {
 }
 
 impl Account {
-    /// Takes over that another program has hidden or archived the photo. The tags find it on older devices too.
+    /// Takes over that another program has hidden or archived the photo. A tag says where that came from.
     pub(crate) fn with_visibility(mut self, hidden: bool, archived: bool) -> Account {
         self.tags.extend(hidden.then(|| HIDDEN_TAG.to_owned()));
         self.tags.extend(archived.then(|| "Archived".to_owned()));

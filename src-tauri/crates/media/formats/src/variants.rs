@@ -1,7 +1,5 @@
 //! Tells by its name whether a file is a variant of another one: `x-edited.jpg`, a Pixel's second file, the back of a
 //! scan. The catalogue decides whether that other file exists and fits.
-//!
-//! Devices with a release before 0.3 do not know variants. They show these files separately, also through links.
 
 use kinfolio_metadata::{Grouping, Kind, Metadata, Variant};
 use unicode_normalization::UnicodeNormalization;

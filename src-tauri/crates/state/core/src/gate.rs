@@ -41,8 +41,8 @@ const TRIAL_BYTES: usize = 600_000;
 pub enum Share {
     /// The person wants to be asked before a link shows more photos.
     Ask,
-    /// The request does not mention links. Released commands and routes have applied such changes, so the person is
-    /// asked only if a link would show a hidden, trashed or purged photo.
+    /// The request does not mention links. It comes from a script, which cannot answer and has chosen the photos
+    /// itself. So it is refused only if a link would show a hidden, trashed or purged photo.
     Unspecified,
     /// The person agrees.
     Yes,
