@@ -58,7 +58,7 @@ impl Files for FileProvider {
         let provider = self.clone();
         let id = FileHash(file.id);
         let Some(kind) = FileKind::of(file) else {
-            let reason = "this version does not know that kind of file".to_owned();
+            let reason = "there is no such kind of file".to_owned();
             return std::future::ready(Err(FileRefused::Unreadable(reason))).boxed();
         };
         match kind {

@@ -76,8 +76,7 @@ impl Source {
                         offset,
                         opened.pieces.map_err(|error| error.to_string()).boxed(),
                     ))),
-                    // A version before bbfd3aa does not know this kind of file.
-                    Err(FetchError::NotThere | FetchError::Broken(_)) => Ok(None),
+                    Err(FetchError::NotThere) => Ok(None),
                     Err(error) => Err(error.to_string()),
                 }
             }
