@@ -1,5 +1,6 @@
 //! Who may use the API: tokens, the password, sessions, TLS and proxies.
 
+mod catching_up;
 mod hidden_lock;
 mod requests;
 mod restored;

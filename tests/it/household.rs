@@ -3,10 +3,13 @@
 use std::fs;
 
 use harness::house;
-use harness::http::Client;
 use harness::library::Household;
+use harness::pictures::small;
+use harness::prng::Prng;
 use harness::three::Three;
 use serde_json::json;
+
+use crate::adjustments::upload;
 
 #[test]
 fn changes_on_one_device_reach_all_devices() {
@@ -159,52 +162,32 @@ fn used_or_altered_invitations_and_removed_devices_are_rejected() {
     assert!(second.join("library.toml").exists());
 }
 
-/// A device that has just joined shows all photos though its ledger has none of them yet, and what is
-/// written there then stands on what is seen there.
+/// A new device has nothing but the ledger's first block until it meets another device.
 #[test]
-fn a_newcomer_shows_the_library_before_it_has_the_ledger() {
+fn a_newcomer_says_that_it_is_catching_up_and_keeps_what_is_added_meanwhile() {
     let first = Household::found();
     let serving = first.serve();
     let folder = first.sample("photos", 8);
-    first.json([
-        "import".as_ref(),
-        folder.as_os_str(),
-        "--tag".as_ref(),
-        "holiday/crete".as_ref(),
-    ]);
+    first.json(["import".as_ref(), folder.as_os_str()]);
     let second = first.joined("Laptop");
-    // It votes not, so that the first one can go.
-    serving.kill();
+    house::switch_off(serving);
+
     let laptop = second.serve();
-    let client = laptop.client();
-    let ledger = client.get("/api/v1/ledger").json();
-    assert_eq!(ledger["height"], 0, "{ledger}");
-    assert_eq!(ledger["photos"], 8, "{ledger}");
+    house::settle();
+    let ledger = laptop.client().get("/api/v1/ledger").json();
+    assert_eq!(ledger["photos"], 0, "{ledger}");
     assert_eq!(ledger["proving"]["height"], 0, "{ledger}");
     assert!(ledger["proving"]["of"].as_u64() > Some(0), "{ledger}");
-    let timeline = client.get("/api/v1/timeline").json();
-    let months = timeline["months"].as_array().unwrap();
-    let shown: u64 = months.iter().filter_map(|one| one["count"].as_u64()).sum();
-    assert_eq!(shown, 8, "{timeline}");
-    let found = |client: &Client, query: &str| {
-        let answer = client.get(&format!("/api/v1/search?q={query}")).json();
-        answer["total"].as_u64().unwrap()
-    };
-    house::settle();
-    assert_eq!(found(&client, "tag:holiday"), 8);
-    let photos = client.get("/api/v1/search?q=&limit=2").json();
-    let id = photos["photos"][0]["id"].as_str().unwrap().to_owned();
-    let change = json!({ "remove_tags": ["holiday/crete"], "add_tags": ["garden"] });
+    assert_eq!(
+        ledger["summary"]["sentences"],
+        json!([{ "id": "counting" }, { "id": "catching_up", "count": 0 }])
+    );
+    let id = upload(&laptop.client(), "own.png", &small(&mut Prng::new(1)));
     let path = format!("/api/v1/photos/{id}");
-    let edited = client.send("PATCH", &path, &change).json();
-    assert_eq!(edited["state"], "pending", "{edited}");
-    assert_eq!(edited["photo"]["tags"], json!(["garden"]), "{edited}");
-    // It survives a kill in this state, too.
     laptop.kill();
     let laptop = second.serve();
     let client = laptop.client();
-    let photo = client.get(&path).json();
-    assert_eq!(photo["tags"], json!(["garden"]), "{photo}");
+    assert_eq!(client.get(&path).is(200).json()["state"], "pending");
 
     let serving = first.serve();
     house::settle();
@@ -213,17 +196,34 @@ fn a_newcomer_shows_the_library_before_it_has_the_ledger() {
     assert_eq!(ledger["device"]["role"], "voter");
     assert_eq!(ledger["pending"], 0);
     for client in [&client, &serving.client()] {
-        let photo = client.get(&path).json();
-        assert_eq!(photo["tags"], json!(["garden"]));
-        assert_eq!(photo["state"], "committed");
-        assert_eq!(
-            photo["conflicts"].as_array().map_or(0, Vec::len),
-            0,
-            "{photo}"
-        );
-        assert_eq!(found(client, "tag:holiday"), 7);
-        assert_eq!(found(client, "tag:garden"), 1);
+        assert_eq!(client.get(&path).json()["state"], "committed");
+        assert_eq!(client.get("/api/v1/search").json()["total"], 9);
     }
-    assert!(!second.root().join("catalog/proof").exists(), "{ledger}");
-    assert!(!second.root().join("catalog/unproven").exists(), "{ledger}");
+}
+
+/// The worker is held, so the whole ledger arrives before any of it is shown.
+#[test]
+fn a_newcomer_has_caught_up_only_when_it_shows_the_blocks_that_it_has() {
+    let first = Household::found();
+    let serving = first.serve();
+    upload(&serving.client(), "a.png", &small(&mut Prng::new(1)));
+    let second = first.joined("Laptop");
+    house::switch_off(serving);
+    let laptop = second.serve();
+    house::settle();
+    laptop.hold("CatalogFollower");
+    let _serving = first.serve();
+    house::settle();
+    let ledger = laptop.client().get("/api/v1/ledger").json();
+    assert!(ledger["height"].as_u64() > Some(0), "{ledger}");
+    assert_eq!(
+        ledger["proving"],
+        json!({ "height": 0, "of": ledger["height"] })
+    );
+
+    laptop.release("CatalogFollower");
+    house::settle();
+    let ledger = laptop.client().get("/api/v1/ledger").json();
+    assert!(ledger["proving"].is_null(), "{ledger}");
+    assert_eq!(ledger["photos"], 1);
 }

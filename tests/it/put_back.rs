@@ -70,6 +70,7 @@ fn a_backup_from_before_the_others_joined_catches_up_with_them() {
     let node = home.serve();
     let laptop = home.joined("Laptop");
     let other = laptop.serve();
+    house::settle();
     laptop.json(["edit", &id, "--caption", "since"]);
     house::settle();
     let ledger = node.client().get("/api/v1/ledger").is(200).json();

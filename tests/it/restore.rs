@@ -1,8 +1,8 @@
 //! The ledger in the bucket, and a household that comes back from it: with a folder, and with services that stand for
 //! the clouds.
 
-mod checkpoints;
 mod failures;
+mod old_checkpoints;
 mod stores;
 
 use std::fs;
@@ -343,6 +343,10 @@ fn an_isolated_device_fetches_the_uploads_of_another_device_from_the_bucket() {
     let second = Household::nowhere();
     let join = ["join", invitation.trim(), "--device", "Laptop"];
     ran(&mut second.command(join)).succeeded();
+    // It learns of the backup from the ledger.
+    let at_second = second.serve_with(place.set());
+    house::settle();
+    house::switch_off(at_second);
     // All of this happens while it is off, and nobody is there any more when it comes back.
     import(&first, 5);
     caption(&first, &node.client(), "while you were away");

@@ -35,7 +35,7 @@ const DEPENDENCIES: [(&str, &str); 44] = [
     ("core", "catalog common environment formats messages node places search stores"),
     ("backup-store", "common environment"),
     ("backup-branches", "backup-store catalog core environment messages node"),
-    ("backup", "backup-branches backup-store catalog common core environment messages node search stores"),
+    ("backup", "backup-branches backup-store catalog common core environment messages node stores"),
     ("replication", "catalog common core environment formats messages node stores"),
     ("ingest-pipeline", "common environment formats messages metadata pixels stores"),
     ("ingest", "catalog common core environment formats ingest-pipeline messages node search stores"),

@@ -195,6 +195,10 @@ impl World {
             return false;
         }
         self.add(&name, newcomer);
+        until("the new device shows the library", || {
+            let progress = self.devices.last()?.ledger()["proving"].take();
+            (!progress.is_null()).then(|| progress.to_string())
+        });
         self.devices.last_mut().expect("the new device").is_observer =
             options.contains(&"--observer");
         true

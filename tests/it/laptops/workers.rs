@@ -21,7 +21,7 @@ const WORKERS: [(&str, bool, &str); 6] = [
     (
         "InternetTransfer",
         true,
-        "Checkpoints Downloading Moving Rehearsing Storing",
+        "Downloading Moving Rehearsing Storing",
     ),
     ("Transfer", false, "UpdatingFolders WritingFolders"),
     ("Transfer", true, "Downloads KeptOriginals"),

@@ -27,7 +27,10 @@
         <circle cx="90" cy="70" r="7" />
       </g>
     </svg>
-    {#if connection.may('POST /api/v1/files')}
+    {#if connection.ledger?.proving}
+      <h2>{t('empty.catching_up')}</h2>
+      <p>{t('empty.catching_up.lead')}</p>
+    {:else if connection.may('POST /api/v1/files')}
       <h2>{t('empty.title')}</h2>
       <p>{t('empty.lead', { household: connection.ledger?.household ?? t('app.name') })}</p>
       <div class="doors">

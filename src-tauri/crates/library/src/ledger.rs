@@ -9,8 +9,7 @@ use kinfolio_core::copies::copy_counts::{self, CopyCounts};
 use kinfolio_core::copies::safety::{self, SafetyCounts};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::files::small_files::{self, LostFile};
-use kinfolio_core::projection::checkpoint::{self, CheckpointVerification};
-use kinfolio_core::projection::rebuilding;
+use kinfolio_core::projection::{catching_up, rebuilding};
 use kinfolio_core::tasks::power;
 use kinfolio_core::writing::feature_level::{self, Features};
 use kinfolio_core::writing::large_changes;
@@ -55,9 +54,8 @@ pub struct Status {
     pub scrub: scrub::Status,
     /// The status of the backup. `None` if none is set.
     pub backup: Option<kinfolio_backup::Status>,
-    /// How far the shown catalogue is verified. Set only while this device is new and the check is
-    /// running.
-    pub proving: Option<CheckpointVerification>,
+    /// How many blocks a new device shows, until it shows the whole library.
+    pub catching_up: Option<rebuilding::Progress>,
     /// How far this device's change of very many photos is, while one is running.
     pub changing: Option<rebuilding::Progress>,
     /// How far the search index is, while it is far behind.
@@ -156,7 +154,7 @@ pub async fn status(library: &Library) -> Result<Status> {
         photos,
         scrub: scrub::status(library.replication()),
         backup: kinfolio_backup::status(library.backup()),
-        proving: checkpoint::proving(library.core()),
+        catching_up: catching_up::progress(library.core()),
         changing: large_changes::progress(library.core()),
         indexing: rebuilding::index_progress(library.core()).await?,
         features: feature_level::features(library.core()).await?,

@@ -78,7 +78,7 @@ pub use kinfolio_core::folder::token::Token;
 pub use kinfolio_core::lifecycle::founding::{self, Founding};
 pub use kinfolio_core::lifecycle::location;
 pub use kinfolio_core::outgoing;
-pub use kinfolio_core::projection::{checkpoint, rebuilding};
+pub use kinfolio_core::projection::rebuilding;
 pub use kinfolio_core::reading::{change_feed, file_names, query, whole_photos};
 pub use kinfolio_core::tasks::power;
 pub use kinfolio_core::writing::feature_level::Features;

@@ -62,6 +62,8 @@ pub async fn purge(
 /// The files that a purge of `selection` is about. Somebody who empties the trash does not see the hidden photos in it,
 /// so a query means those only if it asks for them.
 async fn to_purge(library: &Library, selection: Selection) -> Result<SelectedFiles> {
+    // The trash of a new device may still have a photo that somebody took out again years ago.
+    library.core().projection().catching_up.expect_done()?;
     let searcher = library.searcher();
     match &selection {
         Selection::Query { query, .. } if !parse(library.core(), query)?.asks_for_hidden() => {

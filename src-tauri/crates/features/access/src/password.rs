@@ -77,6 +77,8 @@ pub async fn set(access: &Access, password: Option<&str>) -> Result<(), AccessEr
 /// # Errors
 /// [`AccessError::WrongPassword`], also if the household has no password.
 pub async fn check(access: &Access, given: &str) -> Result<Grant, AccessError> {
+    // A new device fetches the secrets only once it has caught up, and would call the right password wrong.
+    access.projection().catching_up.expect_done()?;
     let secret = secrets::get(access, secrets::PASSWORD).ok_or(AccessError::WrongPassword)?;
     let grant = Grant {
         credential: Credential::Password(secret.written_ms),

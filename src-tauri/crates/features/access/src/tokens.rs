@@ -77,6 +77,8 @@ fn all(access: &Access) -> Result<Arc<Tokens>> {
 /// The scope of the token with this hash, unless it is unknown, revoked, expired or paused. Also records that the token
 /// was used.
 pub(crate) fn scope(access: &Access, hash: &TokenHash) -> Result<Scope, AccessError> {
+    // The block that revokes the token may be among those that a new device has not replayed yet.
+    access.projection().catching_up.expect_done()?;
     let tokens = all(access)?;
     let now = now_ms();
     let known = tokens

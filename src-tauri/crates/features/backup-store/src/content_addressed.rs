@@ -1,5 +1,4 @@
-//! Uploads and downloads content-addressed objects, whose names contain their SHA-256: originals and the contents of
-//! checkpoints. `original.rs` and `checkpoint.rs` call this module.
+//! Uploads and downloads content-addressed objects, whose names contain their SHA-256. `original.rs` calls this module.
 //!
 //! The bytes are hashed in both directions, and the last piece passes only if the hash is right. So a photo that has
 //! rotted on a PC's disk is never stored under the name of the intact photo, and a reader never gets to the end of a

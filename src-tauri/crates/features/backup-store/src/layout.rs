@@ -19,7 +19,7 @@
 //! - `epochs/<number>` and `forks/<number>` are entries about such branches (`backup-branches/entries.rs`).
 //! - `spare/<name>` is a second copy of the segment or entry `<name>` (`spare.rs`).
 //! - `pending/<label>` is a bundle of edits that are not decided yet (`bundle.rs`).
-//! - `checkpoints/<number>` and `catalogues/<height>-<sha256>` are a checkpoint (`checkpoint.rs`).
+//! - `checkpoints/<number>` and `catalogues/<height>-<sha256>` are no longer written (`old_checkpoints.rs`).
 //! - `voter/<id>/key` and `voter/<id>/<epoch>/<height>` are the public key (32 bytes) and the votes of a backup that
 //!   votes (`register.rs`).
 //! - `replaced-keys/<key id>` is the notice about a replaced key (`replaced_keys.rs`).

@@ -21,7 +21,6 @@
 
 mod address;
 mod bundle;
-mod checkpoint;
 mod cloud;
 mod connection;
 mod content_addressed;
@@ -38,6 +37,7 @@ mod key_check;
 mod layout;
 mod link_folder;
 mod mark;
+mod old_checkpoints;
 mod opening;
 mod original;
 mod probe;
@@ -56,7 +56,6 @@ mod xml;
 
 pub use address::Address;
 pub use bundle::BundleFile;
-pub use checkpoint::Content;
 pub use content_addressed::VerifiedStream;
 pub use credentials::Credentials;
 pub use encryption::BackupKeys;

@@ -44,7 +44,6 @@ impl Worker<Backup> for Joining {
     const ERRORS: Errors<Backup> =
         Errors::Shown(|backup, error| backup.connection().report_round(Work::Reach, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::BackupDisk];
-    const NEEDS_PROOF: bool = false;
 
     fn own_changes(backup: &Backup) -> Option<watch::Receiver<()>> {
         Some(backup.connection().knowledge.adoption_requests.subscribe())

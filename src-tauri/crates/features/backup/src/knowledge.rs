@@ -68,6 +68,8 @@ pub(crate) struct BackupKnowledge {
     pub(crate) intact_before: Option<SystemTime>,
     /// The id that the operating system gave the backup's disk when it was last opened.
     pub(crate) disk: Option<String>,
+    /// Whether `old_checkpoints` has found or left the backup without checkpoints.
+    pub(crate) has_no_checkpoints: bool,
 }
 
 impl BackupKnowledge {

@@ -1,8 +1,8 @@
 //! The household's backup: what goes into it and when, and how a library is restored from it. The crate `library`
 //! creates one [`Backup`] for each open library and calls [`start`]. `backup-store` does the reading and writing.
 //!
-//! The backup holds each original once, the ledger, the pending edits, and checkpoints that make a restore faster. With
-//! the recovery key, that is all that a new device needs. The modules have these jobs:
+//! The backup holds each original once, the ledger and the pending edits. With the recovery key, that is all that a
+//! new device needs. The modules have these jobs:
 //!
 //! - Finding the backup and recognising its disks: `connection`, `marker`, `disks`, `keys` and [`credentials`].
 //! - Originals: `storing` uploads them, `moving` copies them from an earlier backup, `purging` deletes them, and
@@ -23,8 +23,6 @@ mod archived;
 mod bundles;
 mod check_request;
 mod checking;
-mod checkpoint_manifest;
-mod checkpoints;
 pub mod choice;
 mod claim;
 mod connection;
@@ -47,7 +45,7 @@ mod metered;
 mod moving;
 mod new_blocks;
 mod new_versions;
-mod numbered;
+mod old_checkpoints;
 mod origin;
 mod original_check;
 mod pace;
@@ -57,7 +55,6 @@ pub mod rehearsal;
 pub mod restore;
 mod segment_position;
 pub mod setup;
-mod spool;
 mod status;
 mod storing;
 mod upload_queue;
@@ -148,12 +145,11 @@ pub fn start(backup: &Backup, files: Arc<dyn PhotoFiles>) {
     worker::start(backup, watching::Watching);
     worker::start(backup, ledger::Ledger::default());
     worker::start(backup, ledger_files::FindingGaps::default());
-    worker::start(backup, checkpoints::Checkpoints::default());
     worker::start(backup, voting::Voting);
     worker::start(backup, restore::RecordingBackupChoice);
     worker::start(backup, new_blocks::NewBlocks::default());
     worker::start(backup, joining::Joining);
-    worker::start(backup, rehearsal::Rehearsing);
+    worker::start(backup, rehearsal::Rehearsing::default());
     worker::start(backup, restore::RepeatingPurges);
 }
 

@@ -1,6 +1,6 @@
 //! Which work of the backup waits on a metered network.
 //!
-//! Originals, checkpoints and rehearsals (tests that a restore would work) are large, so they wait. Blocks, pending
+//! Originals and rehearsals (tests that a restore would work) are large, so they wait. Blocks, pending
 //! edits and votes go on: they are small, and an edit that waited could be lost with the laptop.
 
 use kinfolio_backup_store::BackupStore;

@@ -3,8 +3,8 @@
 //! For example, two PCs have decided an import and were then switched off. A third PC that starts now reaches nobody,
 //! but finds the blocks in the backup and shows the new photos. Each block is checked like a block from another device.
 //!
-//! This module only reads from the backup. It also runs before the shown checkpoint is verified, because the
-//! verification needs these blocks.
+//! This module only reads from the backup. It also runs while a new device is catching up, because the backup
+//! may be the only source of the blocks that the device lacks.
 
 use std::time::Duration;
 
@@ -48,7 +48,7 @@ impl Worker<Backup> for NewBlocks {
         Errors::Shown(|backup, error| backup.connection().report_round(Work::NewBlocks, error));
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household, Trigger::BackupDisk];
     const DELAY: Duration = START_DELAY;
-    const NEEDS_PROOF: bool = false;
+    const NEEDS_WHOLE_CATALOG: bool = false;
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         // The position is dropped after an error, and while other devices are reachable: they supply the blocks then,

@@ -23,6 +23,7 @@ use tokio::sync::watch;
 use crate::disks::{MarkerState, ensure_marker};
 use crate::error::BackupError;
 use crate::metered::transfer_kind;
+use crate::old_checkpoints::OldCheckpoints;
 use crate::restore::{self, RestoreError};
 use crate::work::Work;
 use crate::{Backup, bundles, check_request, checking, ledger, ledger_files};
@@ -259,7 +260,10 @@ async fn complete_ledger(
 }
 
 /// The worker that does the requested rehearsals and repairs.
-pub(crate) struct Rehearsing;
+#[derive(Default)]
+pub(crate) struct Rehearsing {
+    old_checkpoints: OldCheckpoints,
+}
 
 impl Worker<Backup> for Rehearsing {
     const WORK: power::Work = power::Work::InternetTransfer;
@@ -285,6 +289,9 @@ impl Worker<Backup> for Rehearsing {
         let may_repair = backup.may_record() || has_gap && backup.node().is_restored();
         if !store.is_marked() || !may_repair {
             return Ok(Next::Change);
+        }
+        if backup.may_record() {
+            self.old_checkpoints.delete_once(backup, &store).await;
         }
         // It cannot write the files of another branch again, so it stores their work in a branch of its own.
         let must_continue = has_gap && !ledger_files::needed_of_others(backup, &store).is_empty();

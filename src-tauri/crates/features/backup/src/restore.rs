@@ -2,7 +2,7 @@
 //! welcome page call [`restore`], which has these steps:
 //!
 //! - `ledger` downloads the blocks of the newest branch, and checks each block.
-//! - `catalog` builds the catalogue at the same time, from a checkpoint if there is one.
+//! - `catalog` builds the catalogue at the same time.
 //! - `salvage` adds everything else: pending edits, other branches, and the blocks after a *gap*, which is a part of
 //!   the ledger that is missing or damaged in the backup.
 //! - `access` pauses the links and tokens that have come back, and locks the hidden photos.
@@ -34,7 +34,6 @@ use kinfolio_core::folder::layout::Layout;
 use kinfolio_core::lifecycle::founding::{
     check_name, create_folders, make_library, prepare, reset_unfinished,
 };
-use kinfolio_core::projection::checkpoint::{CheckpointVerification, mark_unproven};
 use kinfolio_messages::Message;
 use kinfolio_node::{Height, IDENTITY_FOLDER, Node, NodeError, RecoveryKey, Restoring};
 use tokio::sync::watch;
@@ -60,9 +59,6 @@ pub const NOT_RESTORED: [&str; 4] = ["password", "certificate", "webhooks", "wat
 pub struct Restored {
     /// The household's name.
     pub household: String,
-    /// Whether its catalogue comes from a checkpoint, which is verified after the library is
-    /// opened.
-    pub from_checkpoint: bool,
     /// The time of the last block of the restored chain, in Unix milliseconds. Salvaged edits may be newer. `None` if
     /// the ledger's first block is lost.
     pub as_of_ms: Option<i64>,
@@ -216,16 +212,10 @@ pub async fn restore(
     let failed = |error| node_error(root, error);
     let restoring = Restoring::begin(root, key.clone()).map_err(failed)?;
     let restored_blocks = restoring.taken();
-    let (progress_sender, progress_receiver) = watch::channel(None);
-    let ((restoring, chain), built) = tokio::try_join!(
-        ledger::restore(
-            root,
-            (&store, &ranges),
-            restoring,
-            progress_sender,
-            progress
-        ),
-        catalog::build(&layout, &store, &restored_blocks, progress_receiver),
+    let (arrived, arrivals) = watch::channel(());
+    let ((restoring, chain), catalog) = tokio::try_join!(
+        ledger::restore(root, (&store, &ranges), restoring, arrived),
+        catalog::build(&layout, &restored_blocks, arrivals, progress),
     )?;
     let last = restoring.next().saturating_sub(1);
     let last = restored_blocks
@@ -243,7 +233,7 @@ pub async fn restore(
     let source = salvage::Source {
         root,
         node: &node,
-        catalog: &built.catalog,
+        catalog: &catalog,
         store: &store,
         own: OwnChain {
             ranges: &chain.ranges,
@@ -267,16 +257,12 @@ pub async fn restore(
         mode: device.mode,
     };
     record.write(&layout)?;
-    built.catalog.sync()?;
-    if built.is_from_checkpoint {
-        mark_unproven(&layout, ledger.tip.height)?;
-    }
+    catalog.sync()?;
     let text = DeviceSettings::template(&ledger.household, device.name);
     write_durably(&restoring_file, text.as_bytes())?;
     make_library(&layout, &restoring_file)?;
     Ok(Restored {
         household: ledger.household,
-        from_checkpoint: built.is_from_checkpoint,
         as_of_ms,
         others: [chain.notes, newest.others].concat(),
         left_out: salvaged.left_out,
@@ -325,13 +311,11 @@ pub fn as_of_ms(backup: &Backup) -> Result<Option<i64>> {
 /// prevents it. Calls `progress` with the number of originals here and the total.
 ///
 /// # Errors
-/// [`LibraryError::FalseCheckpoint`] if the library must be opened again; or the catalogue cannot
-/// be read, or the library closes.
+/// The catalogue cannot be read, or the library closes.
 pub async fn originals(backup: &Backup, progress: impl Fn(u64, u64)) -> Result<Originals> {
     let counted = backup.read(|view| Ok(view.count()? + view.count_trashed()?));
     let total = counted.await?;
     let mut downloads = backup.copies().downloads.subscribe();
-    let mut verification = backup.projection().verification.subscribe();
     let closing = backup.tasks().closing();
     loop {
         let now = downloads.borrow_and_update().clone();
@@ -345,17 +329,10 @@ pub async fn originals(backup: &Backup, progress: impl Fn(u64, u64)) -> Result<O
                 trouble: now.trouble,
             });
         }
-        if let Some(CheckpointVerification {
-            of, is_false: true, ..
-        }) = *verification.borrow_and_update()
-        {
-            return Err(LibraryError::FalseCheckpoint { height: of });
-        }
         progress(now.here.min(total), total);
         tokio::select! {
             () = closing.cancelled() => return Err(LibraryError::Closing),
             changed = downloads.changed() => changed.map_err(|_| LibraryError::Closing)?,
-            changed = verification.changed() => changed.map_err(|_| LibraryError::Closing)?,
         }
     }
 }

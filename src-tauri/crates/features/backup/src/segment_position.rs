@@ -17,7 +17,6 @@ use kinfolio_core::folder::layout::Layout;
 use kinfolio_node::{BlockHash, EpochId, Height};
 
 use crate::check_request::{self, for_disk};
-use crate::numbered::Numbered;
 use crate::work::Work;
 use crate::{Backup, messages};
 
@@ -88,12 +87,45 @@ pub(crate) async fn find_position(
 }
 
 /// The number of the last segment of a branch, or `None` if it has none. `hint` is a number that existed earlier.
+///
+/// Segments are numbered from 0 without gaps, so a binary search takes a few requests, and needs no listing.
 pub(crate) async fn last_segment(
     store: &BackupStore,
     range: &BranchRange,
     hint: Option<u64>,
 ) -> Result<Option<u64>> {
-    Numbered::Segments(range).last(store, hint).await
+    let mut existing = match hint {
+        Some(hint) if exists(store, range, hint).await? => hint,
+        _ if exists(store, range, 0).await? => 0,
+        _ => return Ok(None),
+    };
+    // The end is unknown, so the stride doubles until it reaches a missing segment.
+    let mut stride = 1;
+    while exists(store, range, existing + stride).await? {
+        existing += stride;
+        stride *= 2;
+    }
+    let last = last_between(store, range, existing, existing + stride).await?;
+    Ok(Some(last))
+}
+
+/// Finds an existing segment whose successor is missing, between the numbers `existing` and `missing`.
+async fn last_between(
+    store: &BackupStore,
+    range: &BranchRange,
+    mut existing: u64,
+    mut missing: u64,
+) -> Result<u64> {
+    debug_assert!(existing <= missing, "the search goes upwards");
+    while missing - existing > 1 {
+        let middle = existing + (missing - existing) / 2;
+        if exists(store, range, middle).await? {
+            existing = middle;
+        } else {
+            missing = middle;
+        }
+    }
+    Ok(existing)
 }
 
 /// How far a backup reached when this device last wrote to it. Each disk has its own file.
@@ -207,9 +239,8 @@ pub(crate) async fn position_before_loss(
     index: usize,
     missing: u64,
 ) -> Result<SegmentPosition> {
-    let segments = Numbered::Segments(range);
     let last = if exists(store, range, 0).await? {
-        Some(segments.last_between(store, 0, missing).await?)
+        Some(last_between(store, range, 0, missing).await?)
     } else {
         None
     };

@@ -35,8 +35,6 @@ pub(crate) enum Work {
     UnusedBundles,
     /// Originals are only in an earlier backup.
     Moving,
-    /// Storing checkpoints.
-    Checkpoints,
     /// Another branch of the ledger is in use, or has forged changes.
     Diverged,
     /// The backup's encryption differs from the household's setting. This stays until the setting changes.

@@ -342,6 +342,8 @@ fn spawn(ingest: &Ingest, folder: Folder) {
 /// The task of one folder: scans it, imports the files that are ready, updates the status and pauses. It returns only
 /// if the folder is no longer watched or a scan has failed to run.
 async fn watch(ingest: &Ingest, folder: &Folder) -> Option<()> {
+    // A new device would import a file again whose purge it has not replayed yet.
+    ingest.projection().catching_up.wait().await;
     let own = tokio::fs::canonicalize(ingest.layout().root())
         .await
         .unwrap_or_default();

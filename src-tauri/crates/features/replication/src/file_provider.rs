@@ -1,5 +1,5 @@
-//! Answers the requests of the household's other devices for files: originals, previews, converted videos and bundles,
-//! and a copy of the catalogue for a new device. The ledger's node calls [`FileProvider`] through the trait `Files`.
+//! Answers the requests of the household's other devices for files: originals, previews, converted videos and bundles.
+//! The ledger's node calls [`FileProvider`] through the trait `Files`.
 //!
 //! Originals are sent without hashing them first, because the receiver verifies them. An original that cannot be opened
 //! is reported as suspect, so that `recheck.rs` repairs it or corrects the ledger.
@@ -7,7 +7,6 @@
 use std::io;
 use std::sync::Arc;
 
-use bytes::Bytes;
 use futures_util::future::BoxFuture;
 use futures_util::stream::{self, BoxStream};
 use futures_util::{FutureExt, StreamExt};
@@ -15,32 +14,23 @@ use kinfolio_catalog::FileHash;
 use kinfolio_core::household::peers::FileKind;
 use kinfolio_core::lifecycle::opening::Served;
 use kinfolio_core::tasks::power::Work;
-use kinfolio_environment::threads;
-use kinfolio_node::{Checkpoint, FileRef, FileRefused, Files, Inspected, OpenedFile};
+use kinfolio_node::{FileRef, FileRefused, Files, Inspected, OpenedFile};
 use kinfolio_stores::preview_store::{PreviewError, PreviewSize};
 use kinfolio_stores::{OriginalError, original_check};
 use tokio::io::AsyncSeekExt;
-use tokio::sync::{Semaphore, mpsc};
+use tokio::sync::Semaphore;
 use tokio::time::Instant;
-use tokio_stream::wrappers::ReceiverStream;
 use tokio_util::io::ReaderStream;
-
-/// How many copies of the catalogue are sent at the same time. Each reads the whole catalogue.
-const CHECKPOINTS_AT_ONCE: usize = 2;
 
 /// Bytes of a video that are read at once.
 const PIECE_BYTES: usize = 256 << 10;
-
-/// How many pieces of the catalogue may wait to be sent.
-const PIECES_WAITING: usize = 8;
 
 /// Serves files to the household's other devices.
 #[derive(Clone, derive_more::Debug)]
 #[debug("FileProvider")]
 pub struct FileProvider {
-    /// The stores and the catalogue from which files are served.
+    /// The stores from which files are served.
     served: Served,
-    checkpoints: Arc<Semaphore>,
     /// Only one original at a time is hashed for other devices.
     hashing: Arc<Semaphore>,
     /// Opens the kinds of files that belong to other features.
@@ -83,13 +73,6 @@ impl Files for FileProvider {
         let results = stream::iter(ids).then(move |id| provider.clone().inspect_original(id));
         results.boxed()
     }
-
-    fn checkpoint(&self) -> Checkpoint {
-        let (pieces, received) = mpsc::channel(PIECES_WAITING);
-        let provider = self.clone();
-        threads::spawn_streaming(move || provider.send_checkpoint(&pieces));
-        ReceiverStream::new(received).boxed()
-    }
 }
 
 impl FileProvider {
@@ -101,30 +84,8 @@ impl FileProvider {
     ) -> Self {
         Self {
             served,
-            checkpoints: Arc::new(Semaphore::new(CHECKPOINTS_AT_ONCE)),
             hashing: Arc::new(Semaphore::new(1)),
             open_other: Arc::new(open_other),
-        }
-    }
-
-    /// Sends the current catalogue until it is complete or the receiver stops.
-    fn send_checkpoint(&self, to: &mpsc::Sender<io::Result<Bytes>>) {
-        // Sending fails only if the receiver is gone, and then nobody needs the error.
-        let refuse = |reason: String| drop(threads::wait(to.send(Err(io::Error::other(reason)))));
-        let Ok(_slot) = self.checkpoints.try_acquire() else {
-            return refuse(
-                "the device is already sending its catalogue to others: try again later".to_owned(),
-            );
-        };
-        let Some(catalog) = self.served.catalog.get() else {
-            return refuse("the device's catalogue is not open yet: try again later".to_owned());
-        };
-        let mut send_piece = |piece| threads::wait(to.send(Ok(piece))).is_ok();
-        let written = catalog
-            .snapshot()
-            .and_then(|snapshot| snapshot.checkpoint(&mut send_piece));
-        if let Err(error) = written {
-            refuse(error.to_string());
         }
     }
 

@@ -58,9 +58,10 @@ pub struct LedgerStatus {
     pub lost_files: Vec<LostFileBody>,
     /// Known photos, including the trash.
     pub photos: u64,
-    /// On a new device: how much of the state that it received from another device or the bucket is verified against
-    /// the ledger. Null once all of it is verified.
-    pub proving: Option<ProvingBody>,
+    /// On a device that has joined the household: how much of the ledger it has replayed. It shows the photos so far.
+    /// Null once it shows the whole library.
+    #[serde(rename = "proving")]
+    pub catching_up: Option<ProvingBody>,
     /// How far this device's change of very many photos is, while one is running. Absent otherwise.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub changing: Option<ProgressBody>,
@@ -201,13 +202,13 @@ impl From<Progress> for ProgressBody {
     }
 }
 
-/// How much of a new device's state is verified.
+/// How much of the ledger a new device has replayed.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct ProvingBody {
-    /// The last verified block.
+    /// The last block that the device shows.
     pub height: u64,
-    /// The block whose state the device shows.
+    /// The block that it has to reach.
     pub of: u64,
 }
 
@@ -372,9 +373,9 @@ impl LedgerStatus {
             only_here: status.safety.map(|safety| safety.only_here),
             other_files: status.safety.map(|safety| safety.other_files),
             other_files_in_place: status.safety.map(|safety| safety.other_files_in_place),
-            proving: status.proving.map(|proving| ProvingBody {
-                height: proving.height,
-                of: proving.of,
+            catching_up: status.catching_up.map(|progress| ProvingBody {
+                height: progress.done,
+                of: progress.of,
             }),
             changing: status.changing.map(Into::into),
             indexing: status.indexing.map(Into::into),

@@ -122,6 +122,8 @@ pub(crate) enum Lock {
 
 impl Lock {
     pub(crate) fn of(library: &Library, caller: &Caller) -> Result<Self, LibraryError> {
+        // A new device does not know yet whether the household has a password.
+        library.core().projection().catching_up.expect_done()?;
         let may_edit = caller
             .grant()
             .is_some_and(|grant| grant.scope.allows(Scope::Edit));

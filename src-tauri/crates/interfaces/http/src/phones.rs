@@ -32,6 +32,9 @@ pub fn serve(library: Library) -> BoxFuture<'static, ()> {
 
 async fn follow_switch(library: Library) {
     let closing = library.core().tasks().closing();
+    // A new device replays every position that the switch has ever had.
+    let caught_up = library.core().projection().catching_up.wait();
+    closing.run_until_cancelled(caught_up).await;
     while closing
         .run_until_cancelled(phones::wait_until_allowed(&library, true))
         .await

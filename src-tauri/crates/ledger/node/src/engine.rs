@@ -105,9 +105,6 @@ pub struct Engine<S> {
     trusted: Configuration,
     /// Whether this device asks for a vote as soon as it has caught up.
     candidate: bool,
-    /// The height of the catalogue that users see here, if it came from a checkpoint and may be above the tip.
-    /// Otherwise 0.
-    shown_height: Height,
     /// Blocks that follow the first corruption in a damaged log.
     orphaned_blocks: OrphanedBlocks,
     counts: Counts,
@@ -200,7 +197,6 @@ impl<S: Store> Engine<S> {
             silence: silence::SilenceTracker::default(),
             trusted,
             candidate: false,
-            shown_height: 0,
             orphaned_blocks: OrphanedBlocks::default(),
             counts: Counts::default(),
             branches: epoch::Branches::default(),
@@ -358,12 +354,6 @@ impl<S: Store> Engine<S> {
     /// Returns a mark for everything appended so far. Report it with [`Event::Synced`] once it is durable.
     pub fn begin_sync(&mut self) -> Mark {
         self.durable.begin((self.state.height(), self.state.tip()))
-    }
-
-    /// Sets the height of the catalogue that users see here. New edits are based on that height, even if the chain does
-    /// not reach it yet. This happens on a new device that shows a checkpoint while it downloads the chain.
-    pub fn set_shown_height(&mut self, height: Height) {
-        self.shown_height = height;
     }
 
     /// The log, for the runner to sync.

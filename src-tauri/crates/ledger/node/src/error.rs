@@ -10,7 +10,7 @@ use std::sync::Arc;
 use kinfolio_chain::store::StoreError;
 use kinfolio_chain::{BlockHash, DeviceId, Height, InvitationId, Refusal};
 use kinfolio_common::files::is_disk_full;
-use kinfolio_transport::{FetchError, IdentityError, JoinError};
+use kinfolio_transport::{IdentityError, JoinError};
 
 use crate::node::PermissionError;
 
@@ -71,9 +71,6 @@ pub enum NodeError {
     /// The household did not accept this device.
     #[error(transparent)]
     Join(#[from] JoinError),
-    /// Another device did not send the requested data.
-    #[error(transparent)]
-    Fetch(#[from] FetchError),
     /// An invitation needs a device that listens.
     #[error("this device does not listen for others, so no device could join")]
     NotListening,

@@ -55,8 +55,8 @@ const MEMBERS_FILE: &str = "household.members";
 /// Exists while this device is to get a vote and has none yet.
 const CANDIDATE_FILE: &str = "stands-for-vote";
 
-/// The height of the checkpoint that users see, while the chain may not reach it. Otherwise 0.
-const SHOWN_HEIGHT_FILE: &str = "has-seen";
+/// The height of the household's ledger when this device joined.
+const JOINED_AT_FILE: &str = "joined-at";
 
 /// When each other member was last heard from. A line has its id, its silence in seconds, and the time in milliseconds
 /// since 1970.
@@ -241,21 +241,17 @@ fn unmark(root: &Path, file: &str) -> Result<(), NodeError> {
     ignore_missing(files::remove_file(&path)).map_err(io("could not remove", &path))
 }
 
-/// Saves that users see the state at `height` here, although the ledger does not reach it yet. New edits are based on
-/// it. `None`: users see no such state.
-///
-/// # Errors
-/// If the file cannot be written.
-pub fn save_shown_height(root: &Path, height: Option<Height>) -> Result<(), NodeError> {
-    let path = root.join(IDENTITY_FOLDER).join(SHOWN_HEIGHT_FILE);
-    write_durably(&path, format!("{}\n", height.unwrap_or(0)))
+/// Saves durably the height that the household's ledger had when this device joined.
+pub(crate) fn save_joined_at(root: &Path, height: Height) -> Result<(), NodeError> {
+    let path = root.join(IDENTITY_FOLDER).join(JOINED_AT_FILE);
+    write_durably(&path, format!("{height}\n"))
 }
 
-/// The height that [`save_shown_height`] saved, or 0.
-pub(crate) fn shown_height(root: &Path) -> Height {
-    let path = root.join(IDENTITY_FOLDER).join(SHOWN_HEIGHT_FILE);
-    let text = std::fs::read_to_string(path).unwrap_or_default();
-    text.trim().parse().unwrap_or(0)
+/// The height that the household's ledger had when the device in `root` joined. `None` for a device that has founded
+/// the household or was restored.
+pub fn joined_at(root: &Path) -> Option<Height> {
+    let path = root.join(IDENTITY_FOLDER).join(JOINED_AT_FILE);
+    std::fs::read_to_string(path).ok()?.trim().parse().ok()
 }
 
 /// Saves durably when the other members were last heard from, and how long they have been silent.

@@ -51,7 +51,7 @@ pub use error::{NodeError, SubmitError};
 pub use folder_marks::{expect_writable_record, note_move};
 pub use founding::Founder;
 pub use heal::cut_at_fork;
-pub use identity::{device, last_height, new_bucket, recovery_key, save_shown_height};
+pub use identity::{device, joined_at, last_height, new_bucket, recovery_key};
 pub use invitation::{Admission, Invitation, ParseInvitationError};
 pub use kinfolio_chain::bundle::BUNDLE_BYTES_MAX;
 pub use kinfolio_chain::config::{MEMBERS_MAX, is_legible, is_same_name};
@@ -64,17 +64,17 @@ pub use kinfolio_chain::{
     Signed, Signers, Summary, TaskClaim, TaskLimit, TaskName, TaskOutcome, TaskState, Term,
 };
 pub use kinfolio_transport::{
-    Address, Checkpoint, Contact, DialError, Entry, EntryClient, EntryReceipt, EntryReceipts,
-    EntryRefused, EntrySender, EntryStreamError, FetchError, FileOptions, FileRef, FileRefused,
-    Files, INSPECTED_MAX, Inspected, Inviter, JoinError, JoinRefused, OpenedFile,
-    ParseAddressError, Priority, Token as EntryToken, Traffic,
+    Address, Contact, DialError, Entry, EntryClient, EntryReceipt, EntryReceipts, EntryRefused,
+    EntrySender, EntryStreamError, FetchError, FileOptions, FileRef, FileRefused, Files,
+    INSPECTED_MAX, Inspected, Inviter, JoinError, JoinRefused, OpenedFile, ParseAddressError,
+    Priority, Token as EntryToken, Traffic,
 };
 pub use mempool::{EditState, Positions, Receipt, Ticket};
 pub use network::NetworkOptions;
 pub use node::{Answer, NewEpoch, Node, PermissionError, Recovered, RestorePermission, TaskAnswer};
 pub use pairing::{
     INVITATION_TIME_MAX, InvitationState, InvitationStatus, Joined, Nearby, NearbySearch, Newcomer,
-    Progress, checkpoint, inviters_among, inviters_nearby,
+    Progress, inviters_among, inviters_nearby,
 };
 pub use proofs::EditName;
 pub use published::{MemberStatus, Status, Tip};

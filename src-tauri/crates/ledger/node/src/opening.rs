@@ -99,7 +99,6 @@ pub(crate) fn open(root: &Path, clock: Clock) -> Result<Engine<DiskStore>, NodeE
         // A removed device keeps the last list that has it, because its name and role are read from there.
         identity::save_members(root, engine.trusted_devices())?;
     }
-    engine.set_shown_height(identity::shown_height(root));
     engine.load_last_heard(identity::last_heard(root));
     if identity::was_removed(root) {
         engine.be_removed();

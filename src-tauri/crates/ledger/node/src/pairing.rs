@@ -30,7 +30,7 @@ use kinfolio_transport::{
 
 pub(crate) use invitations::Invitations;
 pub use invitations::{InvitationState, InvitationStatus, Progress};
-pub use join::{Joined, Newcomer, checkpoint};
+pub use join::{Joined, Newcomer};
 pub use nearby::{Nearby, NearbySearch, inviters_among, inviters_nearby};
 
 use crate::error::SubmitError;

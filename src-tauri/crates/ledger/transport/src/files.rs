@@ -1,4 +1,4 @@
-//! Files and checkpoints between devices, on their own connections.
+//! Files between devices, on their own connections.
 //!
 //! This module knows how a file is sent, and that only members get one. Which files exist and what
 //! they contain is defined by [`Files`].
@@ -45,9 +45,6 @@ pub struct OpenedFile {
     pub pieces: BoxStream<'static, io::Result<Bytes>>,
 }
 
-/// All rows of a device's catalogue at one height, in pieces.
-pub type Checkpoint = BoxStream<'static, io::Result<Bytes>>;
-
 /// Maximum number of files in one request to hash them.
 pub const INSPECTED_MAX: usize = 64;
 
@@ -82,9 +79,6 @@ pub trait Files: fmt::Debug + Send + Sync + 'static {
 
     /// Hashes files now, one after the other, and returns the result for each.
     fn inspect(&self, ids: Vec<[u8; 32]>) -> BoxStream<'static, Inspected>;
-
-    /// Returns all rows of the current catalogue, for a new device.
-    fn checkpoint(&self) -> Checkpoint;
 }
 
 /// The source of files, and the runtime for their connections. Large files must not occupy the

@@ -38,8 +38,7 @@ pub use entry::{
 pub use files::client::{FetchError, FileClient};
 pub use files::connections::FileConnections;
 pub use files::{
-    Checkpoint, FileOptions, FileRef, FileRefused, Files, INSPECTED_MAX, Inspected, OpenedFile,
-    Priority,
+    FileOptions, FileRef, FileRefused, Files, INSPECTED_MAX, Inspected, OpenedFile, Priority,
 };
 pub use link::{LinkEvent, LinkId, RejectReason};
 pub use links::Links;

@@ -71,6 +71,8 @@ pub struct Welcome {
     pub votes: bool,
     /// The household's recovery key.
     pub recovery: RecoveryKey,
+    /// The height of the inviter's chain, which lists the new device.
+    pub height: u64,
 }
 
 /// Why a new device is refused.

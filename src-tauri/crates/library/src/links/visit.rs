@@ -43,6 +43,8 @@ pub struct Visit {
 
 impl Visit {
     fn of(library: &Library, secret: &str) -> Result<Self, LinkError> {
+        // A new device may not have replayed the block that revokes the link, or that hides one of its photos.
+        library.core().projection().catching_up.expect_done()?;
         let hash = hash(secret);
         let paused = library.core().projection().view().paused_access();
         let is_paused = paused.map_err(LibraryError::from)?.hashes.contains(&hash);

@@ -15,7 +15,6 @@ pub(super) fn state_hash(transaction: &ReadTransaction) -> Result<[u8; 32], Cata
         table.visit(transaction, |key, value| {
             bytes(&mut hash, key);
             bytes(&mut hash, value);
-            true
         })?;
     }
     Ok(hash.finalize().into())

@@ -9,7 +9,6 @@
 //! the file to an earlier height, but never to a partly applied block. Opening it afterwards takes no longer than
 //! after a clean exit.
 
-mod checkpoint;
 mod compaction;
 mod copies;
 mod hash;
@@ -49,7 +48,6 @@ use kinfolio_chain::Block;
 use redb::backends::InMemoryBackend;
 use redb::{Database, DatabaseError, ReadableDatabase, StorageError};
 
-pub use checkpoint::{CHECKPOINT_FORMAT, CheckpointError, CheckpointReceiver};
 pub use copies::{CopyLocations, Leftovers, ListedOriginal, RecordedCopies, Safety};
 pub use kinfolio_edits::*;
 pub use replay::Source;

@@ -72,11 +72,6 @@ impl Snapshot {
         self.next.checked_sub(1)
     }
 
-    /// Whether this block is the last one applied.
-    pub fn is_at(&self, block: BlockHash) -> Result<bool, CatalogError> {
-        Ok(self.tip()?.is_some_and(|tip| tip.is(block)))
-    }
-
     /// The last block applied.
     pub fn tip(&self) -> Result<Option<BlockMark>, CatalogError> {
         let meta = self.transaction.open_table(tables::META)?;

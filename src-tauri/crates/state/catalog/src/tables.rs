@@ -14,7 +14,7 @@ use crate::listing::Day;
 use crate::storage::{self, AnyTable, Key, ReadableTable as _, Table, TableDefinition, table};
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt. Unlike
-/// [`storage::FILE_FORMAT`], it is a part of checkpoints and of the state hash.
+/// [`storage::FILE_FORMAT`], it is a part of the state hash.
 pub(super) const FORMAT: u64 = 33;
 
 pub(super) type Id = &'static [u8; 32];
@@ -154,7 +154,7 @@ pub(super) const META_EDITS: &str = "edits";
 /// Raise it whenever a version learns a new kind of edit, so that the edits which it has skipped before are applied.
 pub(super) const EDITS_REVISION: u64 = 1;
 
-/// All tables. The state hash has them in this order, and a checkpoint names them by their positions.
+/// All tables. The state hash has them in this order.
 pub(super) static ALL: &[AnyTable] = &[
     PHOTOS.untyped(),
     BY_TIME.untyped(),

@@ -1,7 +1,6 @@
 //! Tests of the catalogue on real blocks: its content, that it is deterministic, and how it handles invalid files.
 
 mod chain;
-mod checkpoint;
 mod household;
 mod labels;
 mod later;

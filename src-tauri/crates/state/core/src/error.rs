@@ -13,9 +13,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use kinfolio_catalog::{
-    CatalogError, ChangeError, CheckpointError, FileHash, LabelError, LabelKind, SettingsError,
-};
+use kinfolio_catalog::{CatalogError, ChangeError, FileHash, LabelError, LabelKind, SettingsError};
 use kinfolio_common::files::is_disk_full;
 use kinfolio_node::{NodeError, ParseInvitationError, SubmitError};
 use kinfolio_search::{IndexError, QueryError};
@@ -230,17 +228,12 @@ pub enum LibraryError {
         /// Why it cannot be updated.
         why: String,
     },
-    /// The checkpoint from another device or the backup does not match the ledger.
+    /// This device has joined the household, and does not show its whole library yet.
     #[error(
-        "the catalogue that this device received does not match the ledger (block {height}): start Kinfolio again to rebuild it"
+        "this device is still getting the household's library: keep Kinfolio running here and on another device, and \
+        try again"
     )]
-    FalseCheckpoint {
-        /// The checkpoint's height.
-        height: u64,
-    },
-    /// An unusable checkpoint.
-    #[error(transparent)]
-    Checkpoint(#[from] CheckpointError),
+    CatchingUp,
     /// The library is being closed.
     #[error("the library is closing: try again when Kinfolio is running")]
     Closing,

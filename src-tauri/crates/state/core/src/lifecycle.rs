@@ -3,4 +3,5 @@
 
 pub mod founding;
 pub mod location;
+mod old_checkpoints;
 pub mod opening;

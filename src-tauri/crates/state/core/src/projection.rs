@@ -5,9 +5,9 @@
 //! [`Projection::wait_until_shown`] or [`Projection::wait_until_indexed`].
 //!
 //! [`updating`] makes the next revision of the catalogue, `followers` has the workers that call it, [`rebuilding`]
-//! catches up while the library opens, and [`checkpoint`] verifies a catalogue that came from another device.
+//! catches up while the library opens, and [`catching_up`] says whether a new device shows the whole library yet.
 
-pub mod checkpoint;
+pub mod catching_up;
 pub(crate) mod followers;
 pub(crate) mod progress;
 pub mod rebuilding;
@@ -26,7 +26,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::error::{LibraryError, Result};
 use crate::services::KnownBackup;
-use checkpoint::CheckpointVerification;
+use catching_up::CatchingUp;
 use progress::Followed;
 
 /// The catalogue and the index, and how far they have followed the ledger. It always includes hidden photos, so answers
@@ -36,9 +36,8 @@ pub struct Projection {
     pub catalog: Catalog,
     /// The search index.
     pub index: Index,
-    /// If the catalogue is a checkpoint from elsewhere: how far it is verified. `None` once the catalogue can be
-    /// trusted.
-    pub verification: watch::Sender<Option<CheckpointVerification>>,
+    /// Whether this device is new, and shows only the beginning of the household's history.
+    pub catching_up: CatchingUp,
     /// The revision that readers get.
     pub(crate) view: RwLock<View>,
     pub(crate) settings: watch::Sender<Settings>,

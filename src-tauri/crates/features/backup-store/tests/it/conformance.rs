@@ -7,7 +7,7 @@ use bytes::Bytes;
 use futures_util::{Stream, TryStreamExt, stream};
 use harness::emulator::{Cloud, Emulator};
 use kinfolio_backup_store::{
-    BackupStore, BackupStoreError, Content, Contents, OriginalId, Put, Segment, VerifiedStream,
+    BackupStore, BackupStoreError, Contents, OriginalId, Put, Segment, VerifiedStream,
 };
 use sha2::{Digest, Sha256};
 
@@ -78,7 +78,7 @@ pub(crate) async fn suite(backup: &BackupStore, swaps: bool) {
     what_is_deleted_is_gone_and_may_come_again(backup).await;
     two_at_once(backup).await;
     segments_are_created_once(backup).await;
-    checkpoints_stay_until_they_are_deleted(backup).await;
+    backup.delete_old_checkpoints().await.unwrap();
     assert!(backup.is_conditional().await.unwrap());
     backup.check_deletion().await.unwrap();
     registers_are_swapped(backup, swaps).await;
@@ -232,46 +232,6 @@ async fn segments_are_created_once(backup: &BackupStore) {
     assert!(backup.create_epoch(0, bytes("ab")).await.unwrap());
     assert!(!backup.create_epoch(0, bytes("cd")).await.unwrap());
     assert_eq!(backup.epochs(0).await.unwrap(), ["ab"]);
-}
-
-async fn checkpoints_stay_until_they_are_deleted(backup: &BackupStore) {
-    let missing = backup.manifest(0).await.unwrap_err();
-    assert!(
-        matches!(missing, BackupStoreError::Missing { .. }),
-        "{missing}"
-    );
-    assert!(!backup.has_manifest(0).await.unwrap());
-    let create = |text: &'static str| backup.create_manifest(0, text.into());
-    assert!(create("ours").await.unwrap() && create("ours").await.unwrap());
-    assert!(!create("theirs").await.unwrap() && backup.has_manifest(0).await.unwrap());
-    assert_eq!(backup.manifest(0).await.unwrap(), "ours");
-    for length in [5, 9 * MIB + 3] {
-        let (_, bytes) = original(length, 5);
-        let sha256 = Sha256::digest(&bytes).into();
-        let content = Content {
-            height: 7,
-            sha256,
-            size: length as u64,
-        };
-        let missing = backup.content(content).await.map(drop).unwrap_err();
-        assert!(
-            matches!(missing, BackupStoreError::Missing { .. }),
-            "{missing}"
-        );
-        let cut = backup.put_content(content, pieces(&bytes[1..])).await;
-        assert!(
-            matches!(cut, Err(BackupStoreError::Source { .. })),
-            "{cut:?}"
-        );
-        let put = || backup.put_content(content, pieces(&bytes));
-        let (one, other) = tokio::join!(put(), put());
-        assert!(one.is_ok() && other.is_ok(), "{one:?} {other:?}");
-        assert_eq!(whole(backup.content(content).await.unwrap()).await, bytes);
-        assert!(backup.delete_content(content).await.unwrap());
-        assert!(!backup.delete_content(content).await.unwrap());
-        let gone = backup.content(content).await.map(drop).unwrap_err();
-        assert!(matches!(gone, BackupStoreError::Missing { .. }), "{gone}");
-    }
 }
 
 async fn what_is_there_is_listed(backup: &BackupStore) {

@@ -13,7 +13,7 @@ use kinfolio_backup_branches::{BranchRange, as_store_error, store_error};
 use kinfolio_backup_store::BackupStore;
 use kinfolio_core::error::{LibraryError, Result, node_error};
 use kinfolio_messages::Message;
-use kinfolio_node::{Excerpt, Height, HouseholdId, NodeError, Restoring, Voted};
+use kinfolio_node::{Excerpt, Height, NodeError, Restoring, Voted};
 use tokio::sync::watch;
 
 use super::RestoreError;
@@ -23,9 +23,6 @@ const READ_AHEAD: usize = 8;
 
 /// The name of a household whose first block is lost.
 const NAMELESS: &str = "Restored photos";
-
-/// How far the chain is restored: the household and the height of the last block. `None` before the first block.
-pub(super) type ChainProgress = Option<(HouseholdId, Height)>;
 
 /// The restored chain.
 #[derive(Default)]
@@ -38,20 +35,17 @@ pub(super) struct Chain {
     pub(super) notes: Vec<String>,
 }
 
-/// Restores the blocks of `ranges`, which lead to the newest branch. After each segment, it tells `announce` the height
-/// and `progress` the number of blocks.
+/// Restores the blocks of `ranges`, which lead to the newest branch. It tells `arrivals` of each segment.
 pub(super) async fn restore(
     root: &Path,
     (store, ranges): (&BackupStore, &[BranchRange]),
     mut restoring: Restoring,
-    announce: watch::Sender<ChainProgress>,
-    progress: &(dyn Fn(u64) + Sync),
+    arrivals: watch::Sender<()>,
 ) -> Result<(Restoring, Chain)> {
     let mut chain = Chain::default();
     for range in ranges {
         let end;
-        (restoring, end) =
-            restore_range(root, (store, range), restoring, &announce, progress).await?;
+        (restoring, end) = restore_range(root, (store, range), restoring, &arrivals).await?;
         let next = restoring.next();
         chain.ranges.extend((next > range.from).then_some(*range));
         if let End::Gap(number) = end {
@@ -82,9 +76,6 @@ pub(super) async fn restore(
             .notes
             .extend(take_voted(root, store, &mut restoring).await?);
     }
-    let height = restoring.next().checked_sub(1);
-    announce.send_replace(restoring.household().zip(height));
-    progress(restoring.next());
     Ok((restoring, chain))
 }
 
@@ -130,8 +121,7 @@ async fn restore_range(
     root: &Path,
     (store, range): (&BackupStore, &BranchRange),
     mut restoring: Restoring,
-    announce: &watch::Sender<ChainProgress>,
-    progress: &(dyn Fn(u64) + Sync),
+    arrivals: &watch::Sender<()>,
 ) -> Result<(Restoring, End)> {
     let segments = stream::iter(0..).map(|number| async move {
         let read = intact_copies(store, range, number, true).await;
@@ -161,8 +151,7 @@ async fn restore_range(
         let Some(end) = end else {
             return Ok((restoring, End::Gap(number)));
         };
-        announce.send_replace(restoring.household().zip(restoring.next().checked_sub(1)));
-        progress(restoring.next());
+        arrivals.send_replace(());
         if let Some(to) = range.to.filter(|&to| restoring.next() > to) {
             let is_continued = end > to + 1 || segments::exists(store, range, number + 1).await?;
             return Ok((

@@ -64,6 +64,7 @@ impl Summary {
         let worst = risks.first();
         let has_lost = worst.is_some_and(|risk| risk.kind == RiskKind::Lost);
         let urgent = concerns::fault(status)
+            .or_else(|| concerns::catching_up(status))
             .or_else(|| concerns::damage(status))
             .or_else(|| concerns::before_risks(status).filter(|_| !has_lost));
         let asks = urgent

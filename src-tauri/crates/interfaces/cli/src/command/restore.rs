@@ -12,7 +12,7 @@ use kinfolio_library::access::password;
 use kinfolio_library::backup::setup::{existing_backup, typed_address};
 use kinfolio_library::node::RecoveryKey;
 use kinfolio_library::restore::{self, Restored};
-use kinfolio_library::{Library, LibraryError, device_name, household, ledger};
+use kinfolio_library::{Library, device_name, household, ledger};
 use serde::Serialize;
 use tokio::time::Instant;
 
@@ -48,7 +48,7 @@ struct RestoredBody {
     path: String,
     height: u64,
     tip: String,
-    /// Whether a checkpoint made it unnecessary to replay most of the ledger.
+    /// Always false, because a restore replays the whole ledger. Scripts may read the field.
     from_checkpoint: bool,
     /// When the newest ledger entry in the bucket was made.
     as_of: Option<String>,
@@ -97,44 +97,36 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
         .to_string();
     let device = args.device.clone().unwrap_or_else(device_name);
     let bar = output.bar("{wide_bar} {human_pos}/{human_len} originals  {msg}");
-    let (mut from_checkpoint, others, left_out) =
-        if restore::is_restored_from(root, &address, &key)? {
-            (false, Vec::new(), Vec::new())
-        } else {
-            let show = |blocks| bar.set_message(counted(blocks, "block", "blocks"));
-            let device = restore::NewDevice {
-                name: &device,
-                mode: restore::RestoreMode::of(args.read_only, args.ask_for_folders),
-            };
-            let restored = restore::restore(root, &address, None, &key, device, &show).await;
-            let Restored {
-                household,
-                from_checkpoint,
-                others,
-                left_out,
-                ..
-            } = restored?;
-            bar.suspend(|| open_to_use(output, root, &household));
-            (from_checkpoint, others, left_out)
+    let (others, left_out) = if restore::is_restored_from(root, &address, &key)? {
+        (Vec::new(), Vec::new())
+    } else {
+        let show = |blocks| bar.set_message(counted(blocks, "block", "blocks"));
+        let device = restore::NewDevice {
+            name: &device,
+            mode: restore::RestoreMode::of(args.read_only, args.ask_for_folders),
         };
+        let restored = restore::restore(root, &address, None, &key, device, &show).await;
+        let Restored {
+            household,
+            others,
+            left_out,
+            ..
+        } = restored?;
+        bar.suspend(|| open_to_use(output, root, &household));
+        (others, left_out)
+    };
     let show = |here, all| {
         bar.set_length(all);
         bar.set_position(here);
     };
-    let (status, as_of, originals, bucket, hidden_locked) = loop {
-        let library = Library::open(root).await?;
-        let originals = restore::originals(library.backup(), show).await;
-        let status = ledger::status(&library).await?;
-        let as_of = restore::as_of_ms(library.backup());
-        let bucket = household::settings(library.core()).backup;
-        let is_locked = password::is_undecided(library.access());
-        library.close().await;
-        match originals {
-            // The library is opened again without the checkpoint and replays the whole ledger.
-            Err(LibraryError::FalseCheckpoint { .. }) => from_checkpoint = false,
-            originals => break (status, as_of?, originals?, bucket, is_locked?),
-        }
-    };
+    let library = Library::open(root).await?;
+    let originals = restore::originals(library.backup(), show).await;
+    let status = ledger::status(&library).await?;
+    let as_of = restore::as_of_ms(library.backup());
+    let bucket = household::settings(library.core()).backup;
+    let is_locked = password::is_undecided(library.access());
+    library.close().await;
+    let (as_of, originals, hidden_locked) = (as_of?, originals?, is_locked?);
     let read_only = status.is_read_only;
     let access_paused = status.is_access_paused;
     let folder_questions = status.folders.questions;
@@ -147,7 +139,7 @@ pub(crate) async fn run(root: &Path, args: &RestoreArgs, output: &Output) -> Res
         path: root.display().to_string(),
         height: status.tip.height,
         tip: status.tip.hash.to_string(),
-        from_checkpoint,
+        from_checkpoint: false,
         as_of: as_of.map(moment),
         originals: originals.here,
         missing: missing

@@ -115,12 +115,12 @@ fn describe(status: &LedgerStatus) -> String {
     if let Some(bucket) = &status.bucket {
         text.push_str(&in_bucket(bucket));
     }
-    if let Some(proving) = &status.proving {
+    if let Some(progress) = &status.catching_up {
         push_line!(
             text,
-            "verifying  blocks up to {} of {} are confirmed to match what is shown here",
-            grouped(proving.height),
-            grouped(proving.of),
+            "replaying  the photos up to block {} of {} are shown",
+            grouped(progress.height),
+            grouped(progress.of),
         );
     }
     if let Some(coming) = status.coming.filter(|coming| *coming > 0) {

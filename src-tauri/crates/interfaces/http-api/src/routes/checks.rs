@@ -42,6 +42,8 @@ pub(crate) async fn start_check(
         .iter()
         .map(|text| absolute(text))
         .collect::<Result<_, _>>()?;
+    // A new device could call a file safe whose purge it has not replayed yet, and the card would be formatted.
+    library.core().projection().catching_up.expect_done()?;
     let backup = Arc::new(library.backup().clone());
     Ok(Json(check::start(library.ingest(), backup, paths).into()))
 }

@@ -171,10 +171,7 @@ impl<S: Store> Engine<S> {
         if (has_content && !seen.is_empty()) || ends_like_note {
             payloads.push(Note { seen, adopts: None }.to_payload());
         }
-        let (branch, base) = (
-            self.state.branch(),
-            self.state.height().max(self.shown_height),
-        );
+        let (branch, base) = (self.state.branch(), self.state.height());
         let batch = Batch::sign(
             &self.key,
             branch,

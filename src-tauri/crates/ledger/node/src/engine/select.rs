@@ -66,14 +66,9 @@ impl<S: Store> Engine<S> {
 
     /// Whether the next batch for which this device is responsible is based on a higher block than the chain has.
     /// `grow_chain_for_pending` then makes the chain longer.
-    ///
-    /// A new device shows a checkpoint at `shown_height` while it still downloads the chain. A batch that is based on
-    /// at most that height does not count, because the download will reach its base.
     pub(super) fn has_edits_ahead(&self) -> bool {
         self.mempool.heads().any(|entry| {
-            entry.is_assigned()
-                && self.eligibility(entry, &Chosen::default()) == Eligibility::Ahead
-                && self.base_of(&entry.summary) > self.shown_height
+            entry.is_assigned() && self.eligibility(entry, &Chosen::default()) == Eligibility::Ahead
         })
     }
 

@@ -153,6 +153,7 @@ impl Node {
             contacts: self.published.contacts(),
             votes: false,
             recovery: self.recovery_key()?,
+            height: self.tip().height,
         })
     }
 

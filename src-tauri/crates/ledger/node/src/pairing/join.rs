@@ -12,8 +12,7 @@ use kinfolio_chain::ChainState;
 use kinfolio_chain::config::device_id;
 use kinfolio_chain::store::Record;
 use kinfolio_transport::{
-    Checkpoint, Contact, FileClient, Identity, JoinError, JoinRefused, JoinRequest, Protocol,
-    Welcome,
+    Contact, Identity, JoinError, JoinRefused, JoinRequest, Protocol, Welcome,
 };
 
 use super::comparison::Ends;
@@ -22,17 +21,6 @@ use crate::error::NodeError;
 use crate::founding::{check_name, refuse_existing, write_ledger};
 use crate::identity;
 use crate::invitation::{Admission, Invitation};
-
-/// Requests a copy of the inviting device's catalogue, so that the new device in `root` can show photos before it has
-/// the chain. The copy is what the inviting device shows now, and the caller must verify it later.
-///
-/// # Errors
-/// If the key cannot be read, or the device sends none. Reading the pieces may still fail.
-pub async fn checkpoint(root: &Path, inviter: &Contact) -> Result<Checkpoint, NodeError> {
-    let tls = Identity::new(&identity::load(root)?)?;
-    let client = FileClient::connect(&tls, inviter.device, &inviter.addresses).await?;
-    Ok(client.checkpoint().await?)
-}
 
 /// The result of joining a household.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -124,11 +112,6 @@ impl Newcomer {
         })
     }
 
-    /// The inviting device.
-    pub fn inviter(&self) -> &Contact {
-        &self.inviter
-    }
-
     /// The check words. The inviting device shows them as soon as this one has asked it.
     pub fn check_words(&self) -> String {
         self.check_words.clone()
@@ -192,6 +175,7 @@ impl Newcomer {
             contacts,
             votes,
             recovery,
+            height,
         } = welcome;
         let root = &self.root;
         let state = ChainState::found(&founding)
@@ -208,6 +192,7 @@ impl Newcomer {
         identity::save_founding(root, &founding)?;
         identity::save_recovery_key(root, &recovery)?;
         identity::save_members(root, &members)?;
+        identity::save_joined_at(root, height)?;
         let mut known = Contacts::read(root, Vec::new());
         known.add_reported(inviter.id, contacts);
         known.save()?;

@@ -105,6 +105,7 @@ pub(crate) fn welcome_to_wire(welcome: &Welcome) -> proto::JoinReply {
         members: members.finish().into(),
         contacts: welcome.contacts.iter().map(contact_to_wire).collect(),
         votes: welcome.votes,
+        height: welcome.height,
         recovery_key: bytes(welcome.recovery.as_bytes()),
     }
 }
@@ -118,6 +119,7 @@ pub(crate) fn welcome(reply: proto::JoinReply) -> Result<Welcome, DecodeError> {
         members: read,
         contacts: contacts(reply.contacts)?,
         votes: reply.votes,
+        height: reply.height,
         recovery: RecoveryKey::from_bytes(&reply.recovery_key).ok_or(DecodeError::Length {
             what: "the recovery key",
             len: reply.recovery_key.len(),

@@ -8,12 +8,11 @@ use futures_util::{StreamExt, TryStreamExt};
 use kinfolio_chain::DeviceId;
 use tonic::{Code, Status};
 
-use super::{Checkpoint, FileRef, Inspected, OpenedFile, Priority};
+use super::{FileRef, Inspected, OpenedFile, Priority};
 use crate::address::Address;
 use crate::convert::files as convert;
 use crate::dial::{self, DialError};
 use crate::http2::{self, Caller, Window};
-use crate::proto::CheckpointRequest;
 use crate::proto::files_client::FilesClient;
 use crate::tls::{Alpn, Identity};
 
@@ -83,18 +82,6 @@ impl FileClient {
     fn calls(&self) -> FilesClient<Caller> {
         FilesClient::with_origin(self.caller.clone(), http2::origin())
             .max_decoding_message_size(PIECE_BYTES_MAX)
-    }
-
-    /// Requests all rows of the device's catalogue.
-    ///
-    /// # Errors
-    /// [`FetchError`]. Reading the pieces may still fail.
-    pub async fn checkpoint(&self) -> Result<Checkpoint, FetchError> {
-        let answered = self.calls().checkpoint(CheckpointRequest {}).await;
-        let replies = answered.map_err(|status| failed(&status))?.into_inner();
-        let pieces = replies.map_ok(|reply| reply.data);
-        let pieces = pieces.map_err(|status| io::Error::other(status.message().to_owned()));
-        Ok(pieces.boxed())
     }
 
     /// Asks the device to hash these files, at most [`INSPECTED_MAX`](super::INSPECTED_MAX) of

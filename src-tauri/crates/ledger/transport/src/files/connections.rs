@@ -20,7 +20,7 @@ use tokio_rustls::TlsStream;
 use tonic::Status;
 
 use super::client::{FetchError, FileClient};
-use super::{Checkpoint, FileOptions, FileRef, Inspected, OpenedFile, Priority, service};
+use super::{FileOptions, FileRef, Inspected, OpenedFile, Priority, service};
 use crate::address::Address;
 use crate::dial::DialError;
 use crate::http2::{self, Window};
@@ -148,16 +148,6 @@ impl FileConnections {
         let inspect = |client: FileClient| async move { client.inspect(ids).await };
         let (answers, connection) = self.call(from, Priority::Normal, inspect).await?;
         Ok(connection.keep_for(answers))
-    }
-
-    /// As [`FileClient::checkpoint`].
-    ///
-    /// # Errors
-    /// [`FetchError`]. Reading the pieces may still fail.
-    pub async fn checkpoint(&self, from: DeviceId) -> Result<Checkpoint, FetchError> {
-        let checkpoint = |client: FileClient| async move { client.checkpoint().await };
-        let (pieces, connection) = self.call(from, Priority::Normal, checkpoint).await?;
-        Ok(connection.keep_for(pieces))
     }
 
     fn peer<T>(&self, device: DeviceId, with: impl FnOnce(&mut Peer) -> T) -> T {

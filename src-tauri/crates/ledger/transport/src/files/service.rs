@@ -71,18 +71,6 @@ impl FilesService {
 impl proto::files_server::Files for FilesService {
     type FetchStream = Replies<proto::FetchReply>;
     type InspectStream = Replies<proto::InspectReply>;
-    type CheckpointStream = Replies<proto::CheckpointReply>;
-
-    async fn checkpoint(
-        &self,
-        _: Request<proto::CheckpointRequest>,
-    ) -> Result<Response<Self::CheckpointStream>, Status> {
-        self.check(false)?;
-        let pieces = self.files.checkpoint();
-        let pieces = pieces.map_ok(|data| proto::CheckpointReply { data });
-        let pieces = pieces.map_err(|error| Status::data_loss(error.to_string()));
-        Ok(self.respond(false, pieces.boxed()))
-    }
 
     async fn inspect(
         &self,

@@ -11,9 +11,8 @@ use futures_util::{FutureExt, StreamExt, TryStreamExt, stream};
 
 use super::{Listening, every_message, id, identity, received, up};
 use crate::{
-    Checkpoint, Dialer, FetchError, FileClient, FileConnections, FileOptions, FileRef, FileRefused,
-    Files, INSPECTED_MAX, Inspected, LinkEvent, LinkSender, MemberState, OpenedFile, Priority,
-    Traffic,
+    Dialer, FetchError, FileClient, FileConnections, FileOptions, FileRef, FileRefused, Files,
+    INSPECTED_MAX, Inspected, LinkEvent, LinkSender, MemberState, OpenedFile, Priority, Traffic,
 };
 
 /// The kinds of files in these tests.
@@ -80,12 +79,6 @@ impl Files for Shelf {
         };
         stream::iter(ids.into_iter().map(look)).boxed()
     }
-
-    fn checkpoint(&self) -> Checkpoint {
-        let whole = content();
-        let pieces: Vec<_> = whole.chunks(50_000).map(Bytes::copy_from_slice).collect();
-        stream::iter(pieces.into_iter().map(Ok)).boxed()
-    }
 }
 
 async fn all(opened: OpenedFile) -> io::Result<Vec<u8>> {
@@ -148,10 +141,6 @@ async fn only_members_can_fetch_files_and_from_any_offset() {
     let error = client.fetch(of(UNREADABLE), 0).await;
     assert!(matches!(error, Err(FetchError::Broken(why)) if why.contains("scratch")));
 
-    let pieces = client.checkpoint().await.unwrap();
-    let whole: Vec<_> = pieces.try_collect().await.unwrap();
-    assert!(whole.concat() == content());
-
     let asked = vec![STORED.id; INSPECTED_MAX - 1];
     let asked = [asked, vec![unknown.id]].concat();
     let found = client.inspect(&asked).await.unwrap();
@@ -166,8 +155,6 @@ async fn only_members_can_fetch_files_and_from_any_offset() {
     let refused = stranger.fetch(STORED, 0).await;
     assert!(matches!(refused, Err(FetchError::Broken(why)) if why.contains("not a member")));
     let refused = stranger.inspect(&[STORED.id]).await;
-    assert!(matches!(refused, Err(FetchError::Broken(why)) if why.contains("not a member")));
-    let refused = stranger.checkpoint().await;
     assert!(matches!(refused, Err(FetchError::Broken(why)) if why.contains("not a member")));
     let other = FileClient::connect(&member, id(9), &at).await;
     assert!(matches!(other, Err(FetchError::Unreachable(_))));
@@ -287,10 +274,6 @@ async fn every_call_between_members_works_if_only_the_callee_can_dial() {
                 let mut answers = pair.caller.inspect(id(2), &[STORED.id]).await.unwrap();
                 assert!(answers.next().await.unwrap().unwrap().whole);
             }
-            "Checkpoint" => {
-                let pieces = pair.caller.checkpoint(id(2)).await.unwrap();
-                assert!(pieces.try_collect::<Vec<_>>().await.unwrap().concat() == content());
-            }
             // New devices and programs are not members.
             "Join" | "Look" | "Meet" | "Append" => {}
             other => panic!("add the call {other} to this test"),
@@ -311,7 +294,7 @@ async fn a_removed_device_gets_nothing_more_over_a_connection_that_it_holds() {
             .contains("removed")
     );
     assert!(pair.fetch(WHOLE, Priority::Urgent).await.is_err());
-    assert!(pair.caller.checkpoint(id(2)).await.is_err());
+    assert!(pair.caller.inspect(id(2), &[STORED.id]).await.is_err());
 }
 
 #[tokio::test]

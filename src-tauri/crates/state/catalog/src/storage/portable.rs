@@ -1,4 +1,4 @@
-//! Whole tables, with their rows in the portable form that checkpoints and the state hash use.
+//! Whole tables, with their rows in the portable form that the state hash uses.
 //!
 //! That form is the encoding of [`redb::Value`], which released versions read and write. Values are stored in it.
 //! Keys are converted, because it does not sort by bytes.
@@ -63,23 +63,21 @@ impl AnyTable {
         transaction.delete_table(redb::TableDefinition::<Raw, Raw>::new(self.layers.decided))
     }
 
-    /// Visits the portable key and value of each row in order. Returns false as soon as `visit` does.
+    /// Visits the portable key and value of each row in order.
     pub(crate) fn visit(
         &self,
         transaction: &ReadTransaction,
-        mut visit: impl FnMut(&[u8], &[u8]) -> bool,
-    ) -> Result<bool, TableError> {
+        mut visit: impl FnMut(&[u8], &[u8]),
+    ) -> Result<(), TableError> {
         let table = open_to_read(transaction, &Overlay::default(), self.layers, false)?;
         let mut portable_key = Vec::new();
         for row in table.range((Bound::Unbounded, Bound::Unbounded))? {
             let (key, value) = row?;
             portable_key.clear();
             (self.append_portable_key)(key.value(), &mut portable_key);
-            if !visit(&portable_key, value.value()) {
-                return Ok(false);
-            }
+            visit(&portable_key, value.value());
         }
-        Ok(true)
+        Ok(())
     }
 }
 

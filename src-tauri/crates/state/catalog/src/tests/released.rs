@@ -57,7 +57,6 @@ fn rows_are_exchanged_in_the_released_form() {
     let mut rows = Vec::new();
     let collect = |key: &[u8], value: &[u8]| {
         rows.push((key.to_vec(), value.to_vec()));
-        true
     };
     leftovers.visit(&transaction, collect).unwrap();
     assert_eq!(rows, [(key, value)]);

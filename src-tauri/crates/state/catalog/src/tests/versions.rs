@@ -9,7 +9,6 @@ use proptest::prelude::{ProptestConfig, Strategy, any, prop, prop_oneof};
 use proptest::{prop_assert, prop_assert_eq, proptest};
 
 use super::chain::{Chain, photo, undo};
-use super::checkpoint::{given, receive};
 use super::{add_tag, change, id, open};
 
 const FILES: u8 = 6;
@@ -108,7 +107,7 @@ proptest! {
             chain.acts(device, base, &[(action, edit)]);
         }
 
-        let dirs = [(); 3].map(|()| tempfile::tempdir().unwrap());
+        let dirs = [(); 2].map(|()| tempfile::tempdir().unwrap());
         let at_once = open(&dirs[0]);
         at_once.apply(chain.blocks()).unwrap();
         let ids: Vec<FileHash> = files.into_iter().map(id).collect();
@@ -121,12 +120,13 @@ proptest! {
         let (first, rest) = chain.blocks().split_at(chain.blocks().len().div_ceil(2) + 1);
         let half = open(&dirs[1]);
         half.apply(first).unwrap();
-        receive(&dirs[2], &given(&half), 1000).unwrap();
-        let from_checkpoint = open(&dirs[2]);
+        half.sync().unwrap();
+        drop(half);
+        let in_steps = open(&dirs[1]);
         for block in rest.chunks(1) {
-            from_checkpoint.apply(block).unwrap();
+            in_steps.apply(block).unwrap();
         }
-        prop_assert_eq!(from_checkpoint.state_hash().unwrap(), at_once.state_hash().unwrap());
+        prop_assert_eq!(in_steps.state_hash().unwrap(), at_once.state_hash().unwrap());
     }
 }
 

@@ -270,11 +270,14 @@ fn first_arrival(view: &View, ids: &[FileHash]) -> Result<Option<i64>> {
 
 /// Waits a short time for the first count of the originals and the first search for missing ones.
 pub async fn wait_for_first(core: &Core) {
+    // Neither begins before a new device has caught up.
+    if core.projection().catching_up.is_under_way() {
+        return;
+    }
     core.tasks().start_background_work();
     let mut counts = core.copies().counts.subscribe();
     let mut downloads = core.copies().downloads.subscribe();
-    let downloads_all = settings::placement(core) == Placement::All
-        && core.projection().verification.borrow().is_none();
+    let downloads_all = settings::placement(core) == Placement::All;
     let both_known = async {
         let _ = counts.wait_for(Option::is_some).await;
         if downloads_all {
@@ -317,7 +320,7 @@ pub(crate) struct Measuring;
 impl Worker for Measuring {
     const WORK: Work = Work::Essential;
     const ERRORS: Errors = Errors::Log("cannot measure the free disk space");
-    const NEEDS_PROOF: bool = false;
+    const NEEDS_WHOLE_CATALOG: bool = false;
 
     async fn round(&mut self, core: &Core) -> Result<Next> {
         let root = core.layout().root().to_path_buf();
@@ -344,7 +347,6 @@ impl Worker for Counting {
         Trigger::Household,
         Trigger::FolderInPlace,
     ];
-    const NEEDS_PROOF: bool = false;
 
     async fn round(&mut self, core: &Core) -> Result<Next> {
         core.tasks().after_first_photos().await;

@@ -121,12 +121,11 @@ impl LibraryError {
             | Self::LedgerFull { .. }
             | Self::NotRecorded { .. }
             | Self::BehindFull { .. } => Code::DiskFull,
+            Self::CatchingUp => Code::Unreachable("catching_up"),
             Self::Closing => Code::Unavailable,
             Self::Node(NodeError::OtherRecoveryKey { .. }) => Code::Conflict("wrong_key"),
             Self::Feature(error) => error.code(),
             Self::Behind { .. }
-            | Self::FalseCheckpoint { .. }
-            | Self::Checkpoint(_)
             | Self::Node(_)
             | Self::Submit(_)
             | Self::Catalog(_)

@@ -71,8 +71,6 @@ paths! {
     pub ledger = "ledger";
     /// The catalogue's database. Can be rebuilt.
     pub catalog = "catalog";
-    /// Exists if a catalogue was found to contradict the chain.
-    pub(crate) rejected_checkpoint = "catalog.false";
     /// The search index. Can be rebuilt.
     pub index = "index";
     /// Where the originals are that were left in place.
@@ -106,10 +104,6 @@ paths! {
     pub backup_ledger = "bucket-ledger";
     /// Exists while a backup must be checked for missing originals.
     pub backup_check = "bucket-check";
-    /// A checkpoint that is being uploaded to the backup.
-    pub spooled = "bucket-checkpoint";
-    /// The manifest of that checkpoint. Exists once the checkpoint is complete.
-    pub spooled_manifest = "bucket-checkpoint.card";
     /// What was read again from the files of photos, and is not in the ledger yet.
     pub reread = "reread";
     /// Purges that wait because a device runs an older version.
@@ -197,19 +191,9 @@ impl Layout {
         self.restoring().exists() && !self.settings().exists()
     }
 
-    /// Exists while the catalogue comes from another device or the backup and is not verified yet.
-    pub(crate) fn unproven(&self) -> PathBuf {
-        self.catalog().join("unproven")
-    }
-
     /// Disk space that is set aside for the catalogue.
     pub(crate) fn reserve(&self) -> PathBuf {
         self.catalog().join("reserve")
-    }
-
-    /// The catalogue built from the chain, to compare with the downloaded one.
-    pub(crate) fn rebuilt_catalog(&self) -> PathBuf {
-        self.catalog().join("proof")
     }
 
     /// The file that records up to which block all files from other devices were downloaded. `what` is `previews` or

@@ -22,7 +22,6 @@ use crate::folder::files::{lock, write_durably};
 use crate::folder::layout::Layout;
 use crate::folder::permissions::{LINK_CHECK, check_file_system};
 use crate::folder::token::Token;
-use crate::projection::checkpoint;
 
 /// Longest name of a household or a device, in characters.
 const NAME_CHARS_MAX: usize = 100;
@@ -149,9 +148,6 @@ impl Joining {
         }
         let joined = joined.map_err(|error| node_error(layout.root(), error))?;
         create_folders(layout)?;
-        if let Err(error) = checkpoint::fetch(layout, self.newcomer.inviter()).await {
-            tracing::warn!(%error, "the household's photos will appear once the whole ledger is downloaded");
-        }
         // The marker gets the settings and is then renamed, so one atomic step removes it and makes the folder a
         // library.
         let text = DeviceSettings::template(&joined.household, &self.folder.device);

@@ -30,9 +30,10 @@ use crate::folder::files::{lock, small_files};
 use crate::folder::layout::{Layout, folder_marks};
 use crate::folder::reserve;
 use crate::folder::token::Token;
+use crate::lifecycle::old_checkpoints::remove_old_checkpoints;
 use crate::pending;
 use crate::projection::Projection;
-use crate::projection::checkpoint::{self, CheckpointVerification};
+use crate::projection::catching_up::CatchingUp;
 use crate::projection::followers;
 use crate::projection::progress::Followed;
 use crate::projection::rebuilding::{self, Reporter};
@@ -67,8 +68,7 @@ pub struct Served {
     pub previews: PreviewStore,
     /// The videos that were converted for browsers.
     pub converted_videos: ConvertedVideos,
-    /// The catalogue that a new device can download. It is empty until the catalogue has reached the chain's tip, and
-    /// it is not set while the catalogue is an unverified checkpoint.
+    /// The catalogue, which says how a preview is turned. It is empty until the catalogue is open.
     pub catalog: Arc<OnceLock<Catalog>>,
     /// The queue in which damaged or missing files are reported.
     pub suspect_copies: Arc<SuspectCopies>,
@@ -88,8 +88,8 @@ pub struct CoreParts {
     /// The household's settings.
     pub agreed: watch::Sender<Settings>,
     index: Index,
-    /// Set if the catalogue is a checkpoint from elsewhere that is not verified yet.
-    proving: Option<CheckpointVerification>,
+    /// Whether this device has joined the household, and is downloading the ledger.
+    is_new: bool,
     /// Whether this process connects to other devices.
     is_node: bool,
 }
@@ -105,7 +105,7 @@ impl Locked {
         small_files::check_all(layout.root());
         Token::replace_if_lost(&layout.token());
         let settings = DeviceSettings::read(&layout.settings())?;
-        checkpoint::clear_false(&layout)?;
+        remove_old_checkpoints(&layout)?;
         // What cannot be deleted only takes room.
         let _ = files::remove_dir_all(layout.scratch());
         let root = layout.root();
@@ -156,16 +156,13 @@ impl Locked {
             }
         };
         let node = node.map_err(|error| node_error(root, error))?;
+        let is_new = is_node && Some(node.tip().height) < kinfolio_node::joined_at(root);
         self.served.bundles.start(&node);
         if let Some(permission) = permission {
             node.set_restore_permission(permission);
         }
-        let OpenedCatalog {
-            catalog,
-            proving,
-            index,
-        } = loop {
-            match open_catalog(&self.layout, &node, reporter) {
+        let OpenedCatalog { catalog, index } = loop {
+            match open_catalog(&self.layout, &node, is_new, reporter) {
                 // On a full disk, release the reserve step by step until the catalogue opens.
                 Err(LibraryError::Catalog(error))
                     if error.is_disk_full() && reserve::release(&self.layout).unwrap_or(false) => {}
@@ -175,16 +172,14 @@ impl Locked {
         if let Err(error) = reserve::fill(&self.layout) {
             tracing::debug!(%error, "no disk space was set aside");
         }
-        if proving.is_none() {
-            self.served.catalog.get_or_init(|| catalog.clone());
-        }
+        self.served.catalog.get_or_init(|| catalog.clone());
         Ok(CoreParts {
             index: index.map_or_else(|| rebuilding::open_index(&self.layout, &node), Ok)?,
             agreed: watch::Sender::new(catalog.snapshot()?.settings()?),
             locked: self,
             node,
             catalog,
-            proving,
+            is_new,
             is_node,
         })
     }
@@ -214,7 +209,7 @@ impl CoreParts {
         let projection = Projection {
             catalog: self.catalog,
             index: self.index,
-            verification: watch::Sender::new(self.proving),
+            catching_up: CatchingUp::of(layout.root(), &view),
             settings: self.agreed,
             catalog_progress: watch::Sender::new(Followed::at(&view)),
             index_progress: indexed.subscribe(),
@@ -260,8 +255,12 @@ impl CoreParts {
             shows_hidden: true,
         };
         // Show the edits that an earlier process left pending before any request is served. Some of
-        // them may have been decided since the ledger was opened.
-        updating::update(&core).await?;
+        // them may have been decided since the ledger was opened. A new device without such edits
+        // leaves the update to its worker, or the first photo would have to wait for the last block.
+        let is_replaying = self.is_new && core.projection().catching_up.is_under_way();
+        if !is_replaying || *core.node().watch_pending().borrow() > 0 {
+            updating::update(&core).await?;
+        }
         let opened_at = core.projection().view().revision();
         core.projection().opened_at.get_or_init(|| opened_at);
         // A short command would otherwise print the status before the worker has measured the disk. If this fails,
@@ -285,31 +284,25 @@ impl CoreParts {
 
 struct OpenedCatalog {
     catalog: Catalog,
-    proving: Option<CheckpointVerification>,
     /// The index, if it was opened to follow a long replay of the ledger.
     index: Option<Index>,
 }
 
 /// Opens the catalogue and brings it to the chain's tip. A damaged or outdated catalogue is deleted and rebuilt. A
-/// catalogue from another device is left as it is, and may be far ahead of the chain until it is verified.
-fn open_catalog(layout: &Layout, node: &Node, reporter: &Reporter) -> Result<OpenedCatalog> {
+/// device that `is_new` replays the chain only once it is open, so that it can show the photos so far.
+fn open_catalog(
+    layout: &Layout,
+    node: &Node,
+    is_new: bool,
+    reporter: &Reporter,
+) -> Result<OpenedCatalog> {
     let folder = layout.catalog();
     let attempt = || -> Result<OpenedCatalog> {
         let catalog = Catalog::open(&folder)?;
         // If the chain has changed to another branch, the first update rebuilds the catalogue before it is shown.
-        let is_replaced = node.has_new_history();
-        let proving = if is_replaced {
-            None
-        } else {
-            checkpoint::unproven(layout, &catalog)
-        };
-        if is_replaced || proving.is_some() {
+        if node.has_new_history() {
             let index = None;
-            return Ok(OpenedCatalog {
-                catalog,
-                proving,
-                index,
-            });
+            return Ok(OpenedCatalog { catalog, index });
         }
         // While other devices repair a damaged ledger, the chain is shorter than the catalogue for
         // a while.
@@ -321,11 +314,15 @@ fn open_catalog(layout: &Layout, node: &Node, reporter: &Reporter) -> Result<Ope
                 why: "it is ahead of the chain".to_owned(),
             }));
         }
-        Ok(OpenedCatalog {
-            index: rebuilding::catch_up(layout, node, &catalog, reporter)?,
-            catalog,
-            proving: None,
-        })
+        let index = if is_new {
+            if catalog.height().is_none() {
+                catalog.apply(&node.blocks(0, 1).map_err(LibraryError::Node)?)?;
+            }
+            None
+        } else {
+            rebuilding::catch_up(layout, node, &catalog, reporter)?
+        };
+        Ok(OpenedCatalog { catalog, index })
     };
     match attempt() {
         Err(LibraryError::Catalog(error)) if error.wants_rebuild() => {

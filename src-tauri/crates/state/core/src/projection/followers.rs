@@ -14,7 +14,7 @@ use crate::Core;
 use crate::error::{LibraryError, Result};
 use crate::event::Event;
 use crate::projection::progress::Followed;
-use crate::projection::{checkpoint, updating};
+use crate::projection::updating;
 use crate::tasks::power::Work;
 use crate::tasks::worker::{Errors, Next, Trigger, Worker};
 
@@ -32,14 +32,10 @@ impl Worker for CatalogFollower {
     const ERRORS: Errors = Errors::Log("cannot update the catalogue from the ledger");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Ledger, Trigger::Pending];
     const PAUSES: (Duration, Duration) = RETRY_PAUSES;
-    const NEEDS_PROOF: bool = false;
+    const NEEDS_WHOLE_CATALOG: bool = false;
 
     async fn round(&mut self, core: &Core) -> Result<Next> {
         let blocked = |error: &LibraryError| core.projection().notify_blocked(error);
-        if !checkpoint::prove(core).await.inspect_err(blocked)? {
-            // The checkpoint is false. Only the next start replaces the catalogue.
-            return Ok(Next::Done);
-        }
         wait_while_draining(core).await;
         updating::update(core).await.inspect_err(blocked)?;
         Ok(Next::Change)
@@ -69,7 +65,7 @@ pub(crate) struct DeviceEvents;
 impl Worker for DeviceEvents {
     const WORK: Work = Work::Essential;
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
-    const NEEDS_PROOF: bool = false;
+    const NEEDS_WHOLE_CATALOG: bool = false;
 
     async fn round(&mut self, core: &Core) -> Result<Next> {
         let status = core.node().status();
@@ -89,7 +85,6 @@ pub(crate) struct SettingsFollower;
 
 impl Worker for SettingsFollower {
     const WORK: Work = Work::Essential;
-    const NEEDS_PROOF: bool = false;
 
     async fn round(&mut self, core: &Core) -> Result<Next> {
         let after = core.projection().watch_settings().borrow().prune_after;
@@ -111,7 +106,7 @@ impl Worker for IndexFollower {
     /// Searches lag behind the catalogue by at most this time plus one commit of the index.
     const COLLECT: Duration = Duration::from_millis(150);
     const PAUSES: (Duration, Duration) = RETRY_PAUSES;
-    const NEEDS_PROOF: bool = false;
+    const NEEDS_WHOLE_CATALOG: bool = false;
 
     async fn round(&mut self, core: &Core) -> Result<Next> {
         let here = core.clone();

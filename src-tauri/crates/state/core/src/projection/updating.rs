@@ -31,6 +31,7 @@ pub async fn update(core: &Core) -> Result<()> {
             here.projection()
                 .follow_settings(&*here.copies().known_backup)?;
             let height = here.projection().notify_shown();
+            here.projection().catching_up.note_shown(height);
             if before != height {
                 here.emit(Event::Block {
                     height,
@@ -55,9 +56,7 @@ fn advance(core: &Core) -> Result<Vec<FileHash>> {
     let node = core.node();
     let catalog = &core.projection().catalog;
     let projection = core.projection();
-    // A catalogue from another device stays at its height until it is verified, and has none of the pending edits.
-    let is_unverified = core.projection().verification.borrow().is_some();
-    if !is_unverified && node.has_new_history() {
+    if node.has_new_history() {
         tracing::warn!(
             "rebuilding the catalogue and the index, because this device now follows another epoch"
         );
@@ -72,12 +71,12 @@ fn advance(core: &Core) -> Result<Vec<FileHash>> {
     }
     let view = projection.view();
     // The usual case: nothing is pending, so only new blocks are applied.
-    if !is_unverified && view.pending_batches() == 0 && *node.watch_pending().borrow() == 0 {
+    if view.pending_batches() == 0 && *node.watch_pending().borrow() == 0 {
         drop(view);
         projection.lacks_pending.store(false, Ordering::Release);
         return catch_up(node, catalog, |replayed| match replayed {
             Replayed::UpTo(_) => Ok(()),
-            Replayed::Committed => publish(core),
+            Replayed::Committed => publish(core).and_then(|()| announce_photos_so_far(core)),
         });
     }
     let waiting = |from| {
@@ -87,20 +86,20 @@ fn advance(core: &Core) -> Result<Vec<FileHash>> {
     };
     let new = waiting(view.pending_positions()?)?;
     // A ledger under repair is shorter than its catalogue for a while, and does not know what that already contains.
-    if !is_unverified && view.height() > Some(new.height) {
+    if view.height() > Some(new.height) {
         projection.lacks_pending.store(true, Ordering::Release);
         return Ok(Vec::new());
     }
     // The chain has not grown and no pending batch has gone, so the new batches may fit on top of the view.
     let only_adds = view.height() == Some(new.height)
         && view.pending_batches() + new.batches.len() as u64 == new.total as u64;
-    if (is_unverified || only_adds) && new.batches.is_empty() {
+    if only_adds && new.batches.is_empty() {
         projection.lacks_pending.store(false, Ordering::Release);
         return Ok(Vec::new());
     }
     let mut update = catalog.update()?;
-    let fits = |batches: &[Batch]| Ok(is_unverified || view.can_append(batches)?);
-    let is_appended = (is_unverified || only_adds) && append(core, &mut update, &new, fits)?;
+    let fits = |batches: &[Batch]| Ok(view.can_append(batches)?);
+    let is_appended = only_adds && append(core, &mut update, &new, fits)?;
     if !is_appended {
         // Drop all pending edits, apply the new blocks, and apply the pending edits again in their order.
         let all = waiting(Positions::new())?;
@@ -122,6 +121,20 @@ fn advance(core: &Core) -> Result<Vec<FileHash>> {
     publish(core)?;
     projection.lacks_pending.store(false, Ordering::Release);
     Ok(changed)
+}
+
+/// Lets the index and the UI follow each step of a new device's replay, which takes a minute in a very large library.
+/// Other devices announce only the end of an update, so that no worker is woken for a state of the past.
+fn announce_photos_so_far(core: &Core) -> Result<()> {
+    if !core.projection().catching_up.is_under_way() {
+        return Ok(());
+    }
+    if core.tasks().closing().is_cancelled() {
+        return Err(LibraryError::Closing);
+    }
+    let height = core.projection().notify_shown();
+    core.emit(Event::Photos { height, ids: None });
+    Ok(())
 }
 
 /// Applies pending batches in steps of bounded size, as long as `fits` accepts each step. Returns whether all were

@@ -80,8 +80,9 @@ pub trait Worker<H: Host = Core>: Send + 'static {
     const PAUSES: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(60));
     /// Delay before the first round.
     const DELAY: Duration = Duration::ZERO;
-    /// Whether the worker relies on the catalogue, and so must not start while that is an unverified checkpoint.
-    const NEEDS_PROOF: bool = true;
+    /// Whether the worker relies on the catalogue, and so must not start while a new device is catching up. It would
+    /// otherwise store photos in a backup that the household has given up years ago.
+    const NEEDS_WHOLE_CATALOG: bool = true;
     /// Whether the worker goes through many originals, and so runs at the low priority of
     /// [`spawn_bulk`](super::Tasks::spawn_bulk).
     const IS_BULK: bool = false;
@@ -198,7 +199,7 @@ pub fn run<H: Host, W: Worker<H>>(host: &H, worker: W) -> BoxFuture<'static, ()>
         collect: W::COLLECT,
         pauses: W::PAUSES,
         delay: W::DELAY,
-        needs_proof: W::NEEDS_PROOF,
+        needs_whole_catalog: W::NEEDS_WHOLE_CATALOG,
         shows_errors: matches!(W::ERRORS, Errors::Shown(_)),
     };
     let core = host.core().clone();
@@ -215,7 +216,7 @@ struct Schedule {
     collect: Duration,
     pauses: (Duration, Duration),
     delay: Duration,
-    needs_proof: bool,
+    needs_whole_catalog: bool,
     shows_errors: bool,
 }
 
@@ -292,15 +293,8 @@ async fn run_rounds(core: &Core, schedule: &Schedule, worker: &mut dyn AnyWorker
     } else {
         schedule.work
     };
-    if schedule.needs_proof {
-        // If the library is gone, it is closing.
-        let _ = idle(
-            core.projection()
-                .verification
-                .subscribe()
-                .wait_for(Option::is_none),
-        )
-        .await;
+    if schedule.needs_whole_catalog {
+        core.projection().catching_up.wait().await;
     }
     pause_before_work(schedule.delay).await;
     let (first, longest) = schedule.pauses;

@@ -114,6 +114,12 @@ pub async fn send_for(
     cause: &Cause,
     payloads: Vec<Bytes>,
 ) -> Result<(Sent, Vec<Exposure>)> {
+    // An edit claims that its author has seen the whole chain, so the gate of a new device must see those links too.
+    if core.projection().catching_up.is_under_way() {
+        let tip = core.node().tip().height;
+        let shown = core.projection().wait_until_shown(tip).await;
+        shown.map_err(|error| error.of_change(false))?;
+    }
     let Passed {
         mut now,
         more,

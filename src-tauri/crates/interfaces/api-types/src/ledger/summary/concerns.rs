@@ -94,6 +94,15 @@ pub(super) fn fault(status: &LedgerStatus) -> Option<Concern> {
     )
 }
 
+/// A new device knows only the beginning of the household's history. It cannot tell yet whether the photos are safe,
+/// and a concern of that time may have ended years ago.
+pub(super) fn catching_up(status: &LedgerStatus) -> Option<Concern> {
+    let progress = status.catching_up.as_ref()?;
+    let sentence = SentenceId::CatchingUp.counting(percent(progress.height, progress.of));
+    let concern = Concern::new(Tone::Waiting, sentence).advising(AdviceId::CatchingUp);
+    Some(concern.after(SentenceId::Counting))
+}
+
 /// Damage comes before the photos that it has put at risk, because it may still be spreading.
 pub(super) fn damage(status: &LedgerStatus) -> Option<Concern> {
     let damage = status.damage.as_ref()?;
@@ -224,15 +233,10 @@ fn ask_for(place: &AbsentBody) -> Concern {
 pub(super) fn progress(status: &LedgerStatus) -> Option<Concern> {
     let heard = status.members.iter().filter(|one| one.reachable);
     let longest = heard.filter_map(|one| one.height).max().unwrap_or(0);
-    let behind = (longest > status.height + BLOCKS_BEHIND_MAX).then_some((status.height, longest));
-    let proving = status
-        .proving
-        .as_ref()
-        .map(|proving| (proving.height, proving.of));
-    if let Some((done, of)) = behind.or(proving) {
+    if longest > status.height + BLOCKS_BEHIND_MAX {
         return Some(Concern::new(
             Tone::Waiting,
-            SentenceId::CatchingUp.counting(percent(done, of)),
+            SentenceId::CatchingUp.counting(percent(status.height, longest)),
         ));
     }
     let coming = status.coming.filter(|count| *count > 0)?;

@@ -145,6 +145,7 @@ pub struct Advice {
 pub enum AdviceId {
     Lost,
     Update,
+    CatchingUp,
     Repairing,
     Copied,
     Superseded,

@@ -289,9 +289,9 @@ fn concerns() -> Vec<(Value, Tone, [SentenceId; 2])> {
             [Safe, Indexing],
         ),
         (
-            json!({ "proving": { "height": 1, "of": 4 } }),
+            json!({ "proving": { "height": 1, "of": 4 }, "access_paused": true }),
             Waiting,
-            [Safe, CatchingUp],
+            [Counting, CatchingUp],
         ),
         (json!({ "coming": 30 }), Waiting, [Safe, Downloading]),
         (json!({ "held_changes": 1 }), Warning, [Safe, Decide]),
