@@ -19,7 +19,7 @@ use kinfolio_chain::config::device_id;
 use kinfolio_chain::store::files::{Files, SystemFiles};
 use kinfolio_chain::store::salvage::{self, OrphanedBlocks, Salvage};
 use kinfolio_chain::store::unsynced_tail::UnsyncedTail;
-use kinfolio_chain::store::{LogEnd, MissingVotes, StoreError};
+use kinfolio_chain::store::{LogEnd, MissingVotes, StoreError, disk};
 use kinfolio_chain::{Batch, ChainState, Height, Role, Summary};
 use kinfolio_common::files;
 
@@ -72,6 +72,18 @@ pub(crate) fn finish(root: &Path) -> Result<(), NodeError> {
     let draft = root.join(DRAFT);
     if !ledger.exists() && draft.exists() {
         install_draft(root, &draft)?;
+    }
+    Ok(())
+}
+
+/// Makes the programs that know only an earlier format of the ledger refuse the library in `root`, which must not be
+/// open. That includes the new ledger of a repair which such a program has not finished.
+///
+/// # Errors
+/// A newer version has written the ledger, or the file system fails.
+pub fn raise_ledger_version(root: &Path) -> Result<(), NodeError> {
+    for folder in [LEDGER_FOLDER, DRAFT] {
+        disk::raise_version(&root.join(folder))?;
     }
     Ok(())
 }

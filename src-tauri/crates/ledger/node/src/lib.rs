@@ -50,7 +50,7 @@ pub use engine::{Holding, Intake, Waiting};
 pub use error::{NodeError, SubmitError};
 pub use folder_marks::{expect_writable_record, note_move};
 pub use founding::Founder;
-pub use heal::cut_at_fork;
+pub use heal::{cut_at_fork, raise_ledger_version};
 pub use identity::{device, last_height, new_bucket, recovery_key, save_shown_height};
 pub use invitation::{Admission, Invitation, ParseInvitationError};
 pub use kinfolio_chain::bundle::BUNDLE_BYTES_MAX;

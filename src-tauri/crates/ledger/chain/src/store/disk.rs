@@ -403,6 +403,23 @@ fn replay_segment(
     }
 }
 
+/// Gives all segments in `folder` the version of new segments, so that a program which knows only an earlier version
+/// refuses the log. The log must not be open. It may be damaged or missing.
+///
+/// # Errors
+/// [`StoreError::Newer`] if a segment has a later version, or an error of the file system.
+pub fn raise_version(folder: &Path) -> Result<(), StoreError> {
+    if !folder.is_dir() {
+        return Ok(());
+    }
+    let (numbers, _) = segments_found(&SystemFiles, folder)?;
+    // The last segment comes first, because that is the one which every program reads.
+    for number in numbers.into_iter().rev() {
+        segment::raise_version(&SystemFiles, &segment_path(folder, number), number)?;
+    }
+    Ok(())
+}
+
 /// The numbers of the segments in a folder of the system, without a gap.
 pub(crate) fn segments(folder: &Path) -> Result<Vec<u32>, StoreError> {
     segments_in(&SystemFiles, folder)

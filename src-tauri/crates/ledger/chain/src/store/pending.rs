@@ -254,7 +254,7 @@ impl LogFile {
     fn scan(&self, from: u64, mut visit: impl FnMut(Arc<StoredBatch>)) -> Result<u64, StoreError> {
         let head = self.read(0, FILE_HEAD_BYTES as u64)?;
         segment::refuse_newer(&self.path, &head)?;
-        if head[..] != segment::file_head(NUMBER) {
+        if !segment::is_head(&head, NUMBER) {
             if head.len() < FILE_HEAD_BYTES || self.read(0, u64::MAX)?.iter().all(|&byte| byte == 0)
             {
                 return Ok(0);

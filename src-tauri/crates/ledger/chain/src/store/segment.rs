@@ -16,7 +16,10 @@ use crate::store::record::{Frame, HEAD_BYTES, Record, TAIL_BYTES, read_frame};
 pub(crate) const FILE_HEAD_BYTES: usize = 20;
 
 const MAGIC: &[u8; 8] = b"KINFOLIO";
-const VERSION: u32 = 1;
+
+/// The version of new files. Version 1 has the same records. The number differs so that the programs which know only
+/// version 1 refuse the library: see [`raise_version`].
+const VERSION: u32 = 2;
 
 /// Size of the units of a file that a crash may leave unwritten.
 const PAGE_BYTES: usize = 4096;
@@ -40,7 +43,7 @@ impl Segment {
     /// Creates the file and its folder entry, durably.
     pub(crate) fn create(files: &dyn Files, path: &Path, number: u32) -> Result<Self, StoreError> {
         let file = files.create(path).map_err(io("could not create", path))?;
-        let head = file_head(number);
+        let head = file_head(VERSION, number);
         let written = file.write_at(&head, 0).and_then(|()| file.sync());
         written.map_err(io("could not write", path))?;
         files::sync_folder_of(files, path)?;
@@ -247,7 +250,7 @@ pub(crate) fn walk(
     if content.len() < FILE_HEAD_BYTES || content.iter().all(|&byte| byte == 0) {
         return (0, Ending::Torn);
     }
-    if content[..FILE_HEAD_BYTES] != file_head(number) {
+    if !is_head(&content[..FILE_HEAD_BYTES], number) {
         let damage = Damage::SegmentHead { expected: number };
         if !on_corruption(Corruption { offset: 0, damage }) {
             return (0, Ending::Whole);
@@ -316,10 +319,38 @@ pub(super) fn torn_by_pages(rest: &[u8], at: usize) -> bool {
     zeros > HEAD_BYTES + TAIL_BYTES && boundary < at + rest.len()
 }
 
-pub(super) fn file_head(number: u32) -> [u8; FILE_HEAD_BYTES] {
+/// Gives the file with this number the version of new files, durably. A head that is damaged or incomplete stays as it
+/// is, because a repair writes a new file anyway.
+///
+/// Only the head is written, so this needs no free space and works whatever state the records are in. The head is
+/// inside the first sector, which a disk writes completely or not at all. The seals stay valid: a head ends with its
+/// own CRC, so every intact head leaves the CRC of the file in the same state.
+pub(super) fn raise_version(files: &dyn Files, path: &Path, number: u32) -> Result<(), StoreError> {
+    let mut head = [0; FILE_HEAD_BYTES];
+    let read = files.open_to_read(path);
+    // Opening the log reports a file that cannot be read.
+    if read.and_then(|file| file.read_at(&mut head, 0)).is_err() {
+        return Ok(());
+    }
+    refuse_newer(path, &head)?;
+    let raised = file_head(VERSION, number);
+    if head != raised && is_head(&head, number) {
+        let file = files.open(path).map_err(io("could not open", path))?;
+        let written = file.write_at(&raised, 0).and_then(|()| file.sync());
+        written.map_err(io("could not write", path))?;
+    }
+    Ok(())
+}
+
+/// Whether `bytes` are the head of the file with this number, in a version that this code reads.
+pub(super) fn is_head(bytes: &[u8], number: u32) -> bool {
+    (1..=VERSION).any(|version| bytes == file_head(version, number))
+}
+
+fn file_head(version: u32, number: u32) -> [u8; FILE_HEAD_BYTES] {
     let mut head = [0; FILE_HEAD_BYTES];
     head[..8].copy_from_slice(MAGIC);
-    head[8..12].copy_from_slice(&VERSION.to_le_bytes());
+    head[8..12].copy_from_slice(&version.to_le_bytes());
     head[12..16].copy_from_slice(&number.to_le_bytes());
     let checksum = crc32c::crc32c(&head[..16]);
     head[16..].copy_from_slice(&checksum.to_le_bytes());

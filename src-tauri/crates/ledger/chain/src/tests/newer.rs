@@ -5,7 +5,7 @@ use bytes::Bytes;
 
 use crate::excerpt::{Excerpt, ExcerptError};
 use crate::store::conformance::Author;
-use crate::store::disk::DiskStore;
+use crate::store::disk::{self, DiskStore};
 use crate::store::files::SystemFiles;
 use crate::store::salvage::Salvage;
 use crate::store::verify::verify;
@@ -99,4 +99,32 @@ fn a_part_of_a_ledger_with_an_unknown_kind_of_change_needs_an_update() {
     let error = Excerpt::decode(bytes.into()).unwrap_err();
     assert!(error.is_newer(), "{error}");
     assert!(!ExcerptError::Damaged.is_newer());
+}
+
+#[test]
+fn a_sealed_log_of_the_first_version_changes_only_in_its_head_when_its_version_is_raised() {
+    let folder = tempfile::tempdir().unwrap();
+    let mut author = Author::new();
+    let mut store = DiskStore::create(folder.path()).unwrap();
+    author.write(&mut store, 3);
+    store.seal().unwrap();
+    drop(store);
+    let path = folder.path().join("00000000.log");
+    let new = std::fs::read(&path).unwrap();
+    assert_eq!(new[8..12], 2_u32.to_le_bytes());
+
+    let mut old = new.clone();
+    old[8] = 1;
+    let checksum = crc32c::crc32c(&old[..16]);
+    old[16..20].copy_from_slice(&checksum.to_le_bytes());
+    std::fs::write(&path, &old).unwrap();
+    assert!(verify(folder.path(), |_| {}).faults.is_empty());
+    disk::raise_version(folder.path()).unwrap();
+    assert_eq!(std::fs::read(&path).unwrap(), new);
+
+    // A damaged head is left for the repair, which must still notice it.
+    old[0] ^= 1;
+    std::fs::write(&path, &old).unwrap();
+    disk::raise_version(folder.path()).unwrap();
+    assert_eq!(std::fs::read(&path).unwrap(), old);
 }
