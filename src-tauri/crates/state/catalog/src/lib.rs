@@ -17,7 +17,6 @@ mod held_rows;
 mod household;
 mod labels;
 mod listing;
-mod migration;
 mod pending;
 mod pending_rights;
 mod photo_rows;
@@ -194,7 +193,7 @@ impl Catalog {
     /// Opens the catalogue in a folder, and creates both if they are missing.
     ///
     /// # Errors
-    /// [`CatalogError::Rebuild`] if the file is damaged or has another version.
+    /// [`CatalogError::Rebuild`] if the file is damaged, [`CatalogError::Outdated`] if it has another version.
     pub fn open(dir: &Path) -> Result<Catalog, CatalogError> {
         Self::open_supporting(dir, FeatureLevel::NEWEST)
     }
@@ -206,7 +205,7 @@ impl Catalog {
             source,
         })?;
         let path = dir.join(FILE);
-        let (mut database, mut disk) = migration::open(&path)?;
+        let (mut database, mut disk) = open_sound(&path)?;
         let next = Self::prepare(&database, &path, supports)?;
         if compaction::run_if_requested(&mut database, &path).is_err() {
             // After an error, redb refuses to write until the file is opened again.
@@ -280,12 +279,10 @@ impl Catalog {
         path: &Path,
         supports: FeatureLevel,
     ) -> Result<Option<Height>, CatalogError> {
-        let rebuild = |why| CatalogError::Rebuild {
+        let other_format = |found, read| CatalogError::Outdated {
             path: path.to_owned(),
-            why,
+            why: format!("it has format {found}, this version reads {read}"),
         };
-        let other_format =
-            |found, read| rebuild(format!("it has format {found}, this version reads {read}"));
         let transaction = database.begin_read()?;
         match storage::file_format(&transaction)? {
             None => return Ok(None),

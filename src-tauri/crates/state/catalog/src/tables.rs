@@ -15,6 +15,8 @@ use crate::storage::{self, AnyTable, Key, ReadableTable as _, Table, TableDefini
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt. Unlike
 /// [`storage::FILE_FORMAT`], it is a part of checkpoints and of the state hash.
+///
+/// Raise it also for a new kind of edit, so that a device which has skipped such edits applies them after its update.
 pub(super) const FORMAT: u64 = 33;
 
 pub(super) type Id = &'static [u8; 32];
@@ -147,12 +149,6 @@ pub(super) const META_NEWER: &str = "newer";
 pub(super) const META_VERSIONS: &str = "versions";
 /// The highest feature level supported by the version that wrote the rows.
 pub(super) const META_SUPPORTS: &str = "supports";
-/// The [`EDITS_REVISION`] of the version that has counted [`META_NEWER`]; version 0.5 has none. It is absent while
-/// that count is 0, so that versions which understand all edits compute the same hash of the state.
-pub(super) const META_EDITS: &str = "edits";
-
-/// Raise it whenever a version learns a new kind of edit, so that the edits which it has skipped before are applied.
-pub(super) const EDITS_REVISION: u64 = 1;
 
 /// All tables. The state hash has them in this order, and a checkpoint names them by their positions.
 pub(super) static ALL: &[AnyTable] = &[

@@ -135,10 +135,6 @@ impl<'t> Tables<'t> {
         for (key, more) in counted {
             let before = self.meta.get(key)?.map_or(0, |guard| guard.value());
             self.meta.insert(key, before + more)?;
-            if key == tables::META_NEWER && more > 0 {
-                self.meta
-                    .insert(tables::META_EDITS, tables::EDITS_REVISION)?;
-            }
         }
         self.write_levels()?;
         self.settings.insert(

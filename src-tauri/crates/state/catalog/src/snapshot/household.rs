@@ -121,11 +121,6 @@ impl Snapshot {
         let Some(written) = meta.get(tables::META_SUPPORTS)? else {
             return Ok(None);
         };
-        // For example, version 0.5 has skipped the edit that pauses all links after a restore.
-        let revision = meta.get(tables::META_EDITS)?.map(|guard| guard.value());
-        if revision < Some(tables::EDITS_REVISION) && self.newer_edits()? > 0 {
-            return Ok(Some("an older version has skipped changes".to_owned()));
-        }
         let written = written.value();
         let now = u64::from(supports.0);
         let used = u64::from(self.levels()?.level().0);

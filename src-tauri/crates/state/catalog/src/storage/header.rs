@@ -1,14 +1,13 @@
-//! The one table that every version can read. It says whether a version can read the others.
+//! The table that says how the other tables of a file are stored. A file with another format is rebuilt.
 //!
-//! Released versions open it with these types, expect both rows, and rebuild a file with another format. With other
-//! types they would fail instead. So this is the only table whose keys are not bytes.
+//! This table has to be readable in a file of any format, so its name and its types never change. It is the only table
+//! whose keys are not bytes.
 
 use redb::{ReadTransaction, TableDefinition, TableError, WriteTransaction};
 
 use crate::CatalogError;
 
-/// The version of the way in which tables and keys are stored. It concerns only this device's file. Up to 32, it was
-/// also the version of the rows.
+/// The version of the way in which tables and keys are stored. It concerns only this device's file.
 pub(crate) const FILE_FORMAT: u64 = 33;
 
 const HEADER: TableDefinition<'_, &str, u64> = TableDefinition::new("meta");
@@ -16,7 +15,6 @@ const HEADER: TableDefinition<'_, &str, u64> = TableDefinition::new("meta");
 pub(crate) fn write_header(transaction: &WriteTransaction) -> Result<(), CatalogError> {
     let mut header = transaction.open_table(HEADER)?;
     header.insert("format", FILE_FORMAT)?;
-    header.insert("next", 0)?;
     Ok(())
 }
 

@@ -1,6 +1,6 @@
 //! Whole tables, with their rows in the portable form that checkpoints and the state hash use.
 //!
-//! That form is the encoding of [`redb::Value`], which released versions read and write. Values are stored in it.
+//! That form is the encoding of [`redb::Value`]. Values are stored in it.
 //! Keys are converted, because it does not sort by bytes.
 
 use std::ops::Bound;
@@ -14,7 +14,6 @@ use super::{Key, TableDefinition, open_to_read, open_to_write};
 
 type RawTable<'t> = Layered<Writable<'t>>;
 type Insert = fn(&mut RawTable<'_>, &[u8], &[u8]) -> Result<()>;
-type ReadTyped = fn(&ReadTransaction, &str, &mut PortableWriter<'_>) -> Result<(), TableError>;
 
 /// A [`TableDefinition`] without its types, so that tables can be listed. It ignores the pending layer.
 pub(crate) struct AnyTable {
@@ -22,7 +21,6 @@ pub(crate) struct AnyTable {
     layers: LayerNames,
     append_portable_key: fn(&[u8], &mut Vec<u8>),
     insert_portable: Insert,
-    read_typed: ReadTyped,
 }
 
 impl<K: Key + redb::Key, V: Value + 'static> TableDefinition<K, V> {
@@ -32,7 +30,6 @@ impl<K: Key + redb::Key, V: Value + 'static> TableDefinition<K, V> {
             layers: self.layers,
             append_portable_key: append_portable_key::<K>,
             insert_portable: insert_portable::<K, V>,
-            read_typed: read_typed::<K, V>,
         }
     }
 }
@@ -47,15 +44,6 @@ impl AnyTable {
             table: open_to_write(transaction, None, self.layers, false)?,
             insert: self.insert_portable,
         })
-    }
-
-    /// Copies the table from a file in which its keys have redb's own types.
-    pub(crate) fn copy_from_typed(
-        &self,
-        from: &ReadTransaction,
-        to: &WriteTransaction,
-    ) -> Result<(), TableError> {
-        (self.read_typed)(from, self.name, &mut self.create(to)?)
     }
 
     /// Deletes the table. Returns whether it existed.
@@ -94,22 +82,6 @@ impl PortableWriter<'_> {
     pub(crate) fn insert(&mut self, key: &[u8], value: &[u8]) -> Result<()> {
         (self.insert)(&mut self.table, key, value)
     }
-}
-
-fn read_typed<K: redb::Key + 'static, V: Value + 'static>(
-    transaction: &ReadTransaction,
-    name: &str,
-    writer: &mut PortableWriter<'_>,
-) -> Result<(), TableError> {
-    let table = transaction.open_table(redb::TableDefinition::<K, V>::new(name))?;
-    for row in redb::ReadableTable::iter(&table)? {
-        let (key, value) = row?;
-        writer.insert(
-            K::as_bytes(&key.value()).as_ref(),
-            V::as_bytes(&value.value()).as_ref(),
-        )?;
-    }
-    Ok(())
 }
 
 fn append_portable_key<K: Key>(mut stored: &[u8], portable: &mut Vec<u8>) {

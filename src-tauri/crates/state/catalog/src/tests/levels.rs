@@ -105,29 +105,6 @@ fn edits_from_a_newer_version_are_counted_and_applied_after_the_update() {
 }
 
 #[test]
-fn edits_that_an_older_version_of_the_same_level_has_skipped_are_applied() {
-    for (payload, is_rebuilt) in [(FROM_LATER, true), (&moved("a", None).encode()[..], false)] {
-        let mut chain = Chain::founded();
-        chain.raw_block(1, 0, vec![payload.to_vec()]);
-        let dir = tempfile::tempdir().unwrap();
-        Catalog::open(dir.path())
-            .unwrap()
-            .apply(chain.blocks())
-            .unwrap();
-
-        let database = redb::Database::open(dir.path().join(crate::FILE)).unwrap();
-        let transaction = database.begin_write().unwrap();
-        let mut meta = tables::META.write(&transaction).unwrap();
-        meta.remove(tables::META_EDITS).unwrap();
-        drop(meta);
-        transaction.commit().unwrap();
-        drop(database);
-        let opened = Catalog::open(dir.path());
-        assert_eq!(opened.is_err_and(|error| error.wants_rebuild()), is_rebuilt);
-    }
-}
-
-#[test]
 fn a_photo_from_a_later_version_is_shown_before_the_update() {
     let mut chain = Chain::founded();
     let photo = tagged(1, "2019-07-14", &["x"]).encode();

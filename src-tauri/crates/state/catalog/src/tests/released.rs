@@ -1,15 +1,14 @@
-//! What released versions rely on: they stored the tables with redb's own types.
+//! The files of released versions are rebuilt, and rows keep the form that the state hash has.
 
 use redb::{Database, ReadableDatabase, TableDefinition};
 
-use super::open;
-use crate::storage::{FILE_FORMAT, ReadableTable};
+use crate::storage::ReadableTable;
 use crate::{Catalog, FILE, tables};
 
 const RELEASED_META: TableDefinition<'_, &str, u64> = TableDefinition::new("meta");
 
 #[test]
-fn a_released_file_that_lacks_tables_requires_a_rebuild() {
+fn a_file_of_a_released_version_requires_a_rebuild() {
     let dir = tempfile::tempdir().unwrap();
     let database = Database::create(dir.path().join(FILE)).unwrap();
     let transaction = database.begin_write().unwrap();
@@ -23,16 +22,6 @@ fn a_released_file_that_lacks_tables_requires_a_rebuild() {
     let error = Catalog::open(dir.path()).err().unwrap();
     assert!(error.wants_rebuild(), "{error}");
     assert_eq!(dir.path().read_dir().unwrap().count(), 1);
-}
-
-#[test]
-fn a_released_version_can_read_the_format_of_a_new_file() {
-    let dir = tempfile::tempdir().unwrap();
-    let catalog = open(&dir);
-    let transaction = catalog.inner.database.begin_read().unwrap();
-    let meta = transaction.open_table(RELEASED_META).unwrap();
-    assert_eq!(meta.get("format").unwrap().unwrap().value(), FILE_FORMAT);
-    assert!(meta.get("next").unwrap().is_some());
 }
 
 #[test]
