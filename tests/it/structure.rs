@@ -442,7 +442,7 @@ fn only_the_files_that_ask_the_gate_write_to_the_ledger() {
         "state/core/src/pending.rs",
         "state/core/src/writing/submit.rs",
         // It writes only records of held changes, which the gate has made.
-        "features/backup-branches/src/joining/held.rs",
+        "library/src/migrations/held_changes.rs",
         // It marks what a backup has lost, and pauses links.
         "features/backup/src/restore/gap.rs",
         // It refuses entries that are edits of the library.

@@ -25,6 +25,7 @@ mod level_four;
 mod level_three;
 mod level_two;
 mod library;
+mod migrations;
 mod records;
 mod release;
 mod reread;

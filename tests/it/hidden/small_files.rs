@@ -67,13 +67,8 @@ impl Guarded {
             home.run(command).succeeded();
         }
         house::switch_off(node);
-        // These are written only while something waits, after a theft, or for a cloud.
-        for name in [
-            "removals.json",
-            "purges.json",
-            "stolen.json",
-            "backup-credentials.json",
-        ] {
+        // These are written only while a removal waits, or for a cloud.
+        for name in ["removals.json", "backup-credentials.json"] {
             fs::write(home.root().join(name), "{}").unwrap();
         }
         assert_eq!(home.json(["status"]).get("lost_files"), None);

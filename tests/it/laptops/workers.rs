@@ -28,10 +28,10 @@ const WORKERS: [(&str, bool, &str); 6] = [
     (
         "Essential",
         false,
-        "Announcing Carrying CatalogFollower Checking Counting DatingByNames DeviceEvents DrawingLeftovers \
+        "Announcing Carrying CatalogFollower Checking Counting DeviceEvents DrawingLeftovers \
         Expiring Fetching FindingGaps FinishingRemovals FollowingFiles FromDevices Hashing IndexFollower Joining \
         KeepingCopies Ledger LocatingFolders Measuring Migrating NewBlocks Purging ReadingContents \
-        RecordingBackupChoice Regrouping Releasing ReleasingPurges RemovingLinkFiles Repairing \
+        RecordingBackupChoice Regrouping Releasing RemovingLinkFiles Repairing \
         RepeatingPurges SettingsFollower Voting Watching WatchingDamage",
     ),
 ];

@@ -181,6 +181,9 @@
     {#if ledger.bucket?.new_versions && isMember && isAdmin}
       <NewVersions count={ledger.bucket.new_versions} bytes={ledger.bucket.new_version_bytes ?? 0} />
     {/if}
+    {#if ledger.purge_cancelled}
+      <Attention testid="purge-cancelled" text={t('household.purge_cancelled')} />
+    {/if}
     {#each ledger.lost_files ?? [] as file (file.name)}<Attention
         testid="lost-file"
         text={aboutLostFile(file)}

@@ -187,9 +187,14 @@ describe('a restored PC', () => {
   it('tells of a file that was put back, without a warning in the status line', async () => {
     const sentence =
       'the file {name} of this PC was lost or damaged, and was put back from its copy. If that happens again, have the disk checked';
-    const said = { id: 'library.file_put_back', sentence, values: { name: 'purges.json' } } as const;
-    await open({}, { lost_files: [{ name: 'purges.json', detail: '', said, repaired: true }] });
-    expect(text('lost-file')).toContain('The file purges.json of this PC was lost or damaged');
+    const said = { id: 'library.file_put_back', sentence, values: { name: 'removals.json' } } as const;
+    await open({}, { lost_files: [{ name: 'removals.json', detail: '', said, repaired: true }] });
+    expect(text('lost-file')).toContain('The file removals.json of this PC was lost or damaged');
+  });
+
+  it('says that the photos of a cancelled purge are still in the trash', async () => {
+    await open({}, { purge_cancelled: true });
+    expect(text('purge-cancelled')).toContain('They are still in the trash');
   });
 
   it('lists what a restore has switched off, and removes what is unticked', async () => {

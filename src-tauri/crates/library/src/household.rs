@@ -134,7 +134,7 @@ pub fn devices(library: &Library) -> Result<Vec<Device>> {
             clock_wrong: clock_wrong && member.id == here,
             shows_hidden: member.id != here
                 && member.role != Role::Bucket
-                && kinfolio_core::writing::purge_conflict::is_older(&levels, &member),
+                && feature_level::is_outdated(levels.announced_by(member.id), &member),
             outdated: member.id != here
                 && feature_level::is_outdated(levels.announced_by(member.id), &member),
             member,

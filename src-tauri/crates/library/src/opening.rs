@@ -11,6 +11,7 @@ use kinfolio_backup::restore::ContinuationCheck;
 use kinfolio_backup::{Backup, BackupConnection};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::event::Listener;
+use kinfolio_core::folder::files::lock;
 use kinfolio_core::folder::layout::Layout;
 use kinfolio_core::household::peers::FileKind;
 use kinfolio_core::lifecycle::opening::{CoreParts, Locked};
@@ -28,6 +29,7 @@ use tokio::sync::broadcast;
 
 use crate::event::Event;
 use crate::household::network::NetworkSettings;
+use crate::migrations::Migrating;
 use crate::{Inner, Library, videos};
 
 /// Events that a slow listener may fall behind before it misses some.
@@ -83,6 +85,7 @@ impl Library {
 /// What is read from disk before any task runs.
 struct Opened {
     parts: CoreParts,
+    migrating: Migrating,
     network: NetworkSettings,
     link: Arc<BackupConnection>,
     secrets: Arc<Secrets>,
@@ -95,7 +98,10 @@ impl Opened {
         mut options: Option<NetworkOptions>,
         reporter: &Reporter,
     ) -> Result<Self> {
-        let locked = Locked::open(layout.clone())?;
+        layout.expect_library()?;
+        let lock = lock(layout)?;
+        let migrating = Migrating::begin(layout)?;
+        let locked = Locked::with_lock(layout.clone(), lock)?;
         let secrets = Arc::new(Secrets::read(layout.secrets())?);
         let findings = Arc::new(kinfolio_recognition::State::new(layout));
         if let Some(options) = &mut options {
@@ -126,11 +132,13 @@ impl Opened {
         }
         let network = NetworkSettings::read(layout)?;
         let permission = Arc::new(ContinuationCheck::of(layout.root()));
-        let parts = locked.with_ledger(options, Some(permission), reporter)?;
+        let mut parts = locked.with_ledger(options, Some(permission), reporter)?;
+        parts.unrecorded_reports = migrating.unrecorded_reports(layout)?;
         network.apply(&parts.node);
         let link = Arc::new(BackupConnection::new(layout, &parts)?);
         Ok(Self {
             parts,
+            migrating,
             network,
             link,
             secrets,
@@ -145,6 +153,7 @@ impl Opened {
             .parts
             .start(self.link.clone(), listener(&events, Event::Core))
             .await?;
+        self.migrating.continue_in(&core).await;
         let access = Access::start(core.clone(), self.secrets, is_node);
         let backup = Backup::new(core.clone(), self.link);
         let replication = Replication::start(core.clone(), Arc::new(backup.clone()));
@@ -206,7 +215,6 @@ impl Opened {
             phone: None,
         };
         worker::start(&library, videos::Converting::default());
-        worker::start(&library, crate::purge::postponed::ReleasingPurges);
         // A short command reaches no other device, so it would take all of them for lost.
         if is_node {
             worker::start(&library, crate::household::removal::FinishingRemovals);

@@ -5,8 +5,6 @@
 //! individually. So the user can tell a photo that other devices may still have from one that would
 //! be lost.
 
-pub(crate) mod postponed;
-
 use std::collections::BTreeSet;
 
 use kinfolio_catalog::{FileHash, LibraryEdit, View};
@@ -48,11 +46,7 @@ pub async fn purge(
         let count = last.len() as u64;
         return Err(EditError::LastCopy { count, id }.into());
     }
-    let done = if postponed::older_members(library)?.is_empty() {
-        record(library, &files).await?
-    } else {
-        postponed::hold(&library.with_hidden(), files).await?
-    };
+    let done = record(library, &files).await?;
     Ok(Done {
         photos: count,
         ..done

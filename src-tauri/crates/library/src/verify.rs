@@ -9,13 +9,13 @@ use std::path::Path;
 use kinfolio_catalog::{FileHash, LibraryEdit, Placement};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::layout::Layout;
-use kinfolio_core::stores::in_place;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_node::{Block, DeviceId, Payload};
 use kinfolio_stores::file_check::{self, OriginalFault};
 use kinfolio_stores::original_check::{self, Expected};
 use kinfolio_stores::preview_store;
 
+use crate::migrations;
 use index::IndexCheck;
 
 /// The result of a verification.
@@ -47,7 +47,7 @@ pub struct Fault {
 /// the previews that are here, and compares the search index with the catalogue.
 ///
 /// # Errors
-/// `root` holds no library. Everything else that is wrong is a fault in the report.
+/// `root` holds no library, or one of a later version. Everything else that is wrong is a fault in the report.
 pub fn verify(root: &Path, deep: bool) -> Result<Report> {
     let mut spoken_of = SpokenOf::by(kinfolio_node::device(root));
     let mut index = deep.then(|| IndexCheck::begin(&Layout::new(root)));
@@ -90,7 +90,7 @@ pub fn verify(root: &Path, deep: bool) -> Result<Report> {
             .filter_map(|(id, size)| check(&originals.join(id.key()), *id, *size))
             .collect()
     };
-    let in_place = in_place::connected_paths(&Layout::new(root))?;
+    let in_place = migrations::connected_paths(&Layout::new(root))?;
     for fault in faults {
         match fault {
             OriginalFault::Missing { id } if in_place.contains_key(&id) => {
@@ -131,6 +131,7 @@ pub fn ledger(root: &Path, visit: impl FnMut(&Block)) -> Result<Report> {
             path: root.to_path_buf(),
         });
     }
+    migrations::refuse_later(&layout)?;
     // Read this before the chain, because a running node continues to write.
     let reached = kinfolio_node::last_height(root);
     let chain = kinfolio_node::verify(&layout.ledger(), visit);

@@ -6,13 +6,13 @@
 //! other PC from the backup, and signs the edits in them again for its own chain.
 //!
 //! A restore and a running device use the same two types: [`OtherBranches`] reads the batches, and an [`Adopter`]
-//! decides about each batch. [`held`] has the ids for the parts of a batch that wait for a person, and [`news`] has the
+//! decides about each batch. `held` has the ids for the parts of a batch that wait for a person, and [`news`] has the
 //! texts that tell people about other branches.
 //!
 //! This module joins branches. It has no part in adding a new device to a household, which is also called joining.
 
 mod adopting;
-pub mod held;
+mod held;
 pub mod news;
 mod reading;
 mod stored_branches;

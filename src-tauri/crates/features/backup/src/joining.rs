@@ -9,7 +9,7 @@
 use std::collections::BTreeMap;
 
 use kinfolio_backup_branches::joining::{
-    Adopter, OtherBranches, OwnChain, StoredBranch, WaitReason, Waiting, held, news,
+    Adopter, OtherBranches, OwnChain, StoredBranch, WaitReason, Waiting, news,
 };
 use kinfolio_backup_branches::{BranchRange, as_store_error, newest_branch, segments, store_error};
 use kinfolio_backup_store::{BackupStore, BackupStoreError};
@@ -52,9 +52,6 @@ impl Worker<Backup> for Joining {
 
     async fn round(&mut self, backup: &Backup) -> Result<Next> {
         backup.tasks().after_first_photos().await;
-        if backup.may_record() {
-            migrate(backup).await?;
-        }
         let Some(store) = backup.connection().open().await.transpose()? else {
             return Ok(Next::Change);
         };
@@ -62,19 +59,6 @@ impl Worker<Backup> for Joining {
         adopt_and_report(backup, &store, &mut others, None).await?;
         Ok(Next::Within(pace::branches_pause(backup, &store)))
     }
-}
-
-/// Moves into the ledger what version 0.4 kept in local files: removals of devices, and held changes.
-async fn migrate(backup: &Backup) -> Result<()> {
-    let knowledge = &backup.connection().knowledge;
-    for device in knowledge.legacy_removals() {
-        kinfolio_core::writing::reports::report(backup, device, false).await?;
-    }
-    knowledge.forget_legacy_removals()?;
-    if held::migrate(backup.layout().root(), backup.node(), &Gate::of(backup)).await? {
-        updating::update(backup).await?;
-    }
-    Ok(())
 }
 
 /// Adopts the new work of other branches now. Returns false if a question to a person is open.
@@ -165,7 +149,7 @@ async fn adopt_new_work(
         // The chain shows neither a pending removal, nor that of a device which a restore had removed already.
         let standings = standing::read(backup)?;
         let reported = standings.reports().map(|(_, report)| report.device);
-        for device in reported.chain(knowledge.legacy_removals()) {
+        for device in reported {
             if device != backup.device() {
                 others.findings.signers.remove(device);
             }

@@ -2,14 +2,14 @@
 //! far it has adopted other branches, and how far a rehearsal (a test that a restore would work) has come. The file
 //! spares requests after a restart. The names of the fields are its format.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::SystemTime;
 
 use kinfolio_backup_branches::{BranchRange, Fork};
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
-use kinfolio_node::{DeviceId, Height};
+use kinfolio_node::Height;
 use parking_lot::Mutex;
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
@@ -30,9 +30,6 @@ pub(crate) struct Knowledge {
 struct Contents {
     /// What is known about each backup or disk, by its name in the ledger.
     backups: BTreeMap<String, BackupKnowledge>,
-    /// The devices that a person has removed here with version 0.4. They are kept until the ledger has these reports.
-    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    removed: BTreeSet<DeviceId>,
 }
 
 /// What is known about one backup.
@@ -131,15 +128,6 @@ impl Knowledge {
         })?;
         self.rehearsal_requests.send_replace(());
         Ok(())
-    }
-
-    /// The devices that a person has removed here with version 0.4.
-    pub(crate) fn legacy_removals(&self) -> BTreeSet<DeviceId> {
-        self.known.lock().removed.clone()
-    }
-
-    pub(crate) fn forget_legacy_removals(&self) -> Result<()> {
-        self.save(|known| known.removed.clear())
     }
 
     /// Applies `change`, and writes the file if that has changed anything.

@@ -10,7 +10,7 @@
 //! - Records and details: `admission`, `record`, `filling_gaps`, `shared_labels` and `same_picture`.
 //! - Files that change after their import: `versions`, `sources`, `sidecars` and `damaged_files`.
 //! - Files that stay in people's own folders: `in_place`, `temporary_copies` and `deleted_files`.
-//! - Workers that complete existing records: `drawing`, `contents`, `hashing`, `reread` and `name_dates`.
+//! - Workers that complete existing records: `drawing`, `contents`, `hashing` and `reread`.
 //! - `check` answers whether a folder can be deleted. It imports nothing.
 
 mod admission;
@@ -33,7 +33,6 @@ mod hashing;
 pub mod import;
 mod in_place;
 pub mod messages;
-mod name_dates;
 mod origin;
 mod record;
 mod remark;
@@ -96,10 +95,6 @@ impl Ingest {
             state: Arc::default(),
             listener,
         };
-        // This must happen before a worker looks for moved folders. See `follow_listed`.
-        if let Err(error) = watched::follow_listed(&ingest) {
-            tracing::error!(%error, "cannot read which folders in place are followed");
-        }
         if is_node {
             worker::start(&ingest, upload::resumable::Expiring);
             worker::start(&ingest, in_place::folders::LocatingFolders::default());
@@ -111,7 +106,6 @@ impl Ingest {
             worker::start(&ingest, drawing::DrawingLeftovers::default());
         }
         worker::start(&ingest, reread::Rereading::default());
-        worker::start(&ingest, name_dates::DatingByNames);
         ingest
     }
 

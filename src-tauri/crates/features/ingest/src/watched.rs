@@ -4,8 +4,8 @@
 //! device, because paths mean nothing on other devices.
 //!
 //! A folder in place is *followed* if its new photos are added automatically. Such a folder is watched too.
-//! `core/stores/in_place.rs` keeps which of those are followed and where they are now. The list here repeats that, so
-//! that older releases can read it.
+//! `core/stores/in_place.rs` keeps which of those are followed and where they are now. The file here has only the
+//! other watched folders.
 //!
 //! Other watched folders have their new files copied, but files that are in place already stay there. The status names
 //! the first 1,000 files that are left out or unreadable, and a hidden folder or a trash counts as one file. The API
@@ -58,10 +58,10 @@ pub struct Folder {
     /// Albums for its photos.
     pub albums: Vec<String>,
     /// Whether its files stay in place instead of being copied.
-    #[serde(default)]
+    #[serde(skip)]
     pub in_place: bool,
-    /// The folder in place that this entry repeats. Older releases do not write this.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    /// The folder in place that is followed. Two disks can have a folder at the same path, and this tells them apart.
+    #[serde(skip)]
     pub follows: Option<FolderId>,
 }
 
@@ -125,10 +125,11 @@ pub(crate) struct State {
     started: OnceLock<()>,
     /// For each folder that has a task: the token that stops the task, and its latest status.
     running: Mutex<BTreeMap<PathBuf, (CancellationToken, Status)>>,
-    /// Locked while the list changes.
-    changing: Mutex<()>,
+    /// The watched folders at the last call of [`refresh`]. It is locked while the list changes.
+    known: Mutex<Vec<Folder>>,
 }
 
+/// The file with the watched folders whose files are copied.
 fn list_file(layout: &Layout) -> StateFile<Vec<Folder>> {
     StateFile::json(layout.watched().join("folders.json"))
 }
@@ -138,11 +139,41 @@ fn seen_file(layout: &Layout, folder: &Path) -> PathBuf {
     let hash = Sha256::digest(folder.as_os_str().as_encoded_bytes());
     layout
         .watched()
-        .join(format!("{}.seen", hex::encode(&hash[..8])))
+        .join(format!("{}.log", hex::encode(&hash[..8])))
 }
 
+/// All watched folders: those whose files are copied, and then the followed folders in place at the paths that they
+/// have now.
 fn folders(ingest: &Ingest) -> Result<Vec<Folder>> {
-    Ok(list_file(ingest.layout()).read()?.unwrap_or_default())
+    let mut list = list_file(ingest.layout()).read()?.unwrap_or_default();
+    let mut followed = ingest.stores().in_place.folders();
+    followed.retain(|status| {
+        status.state != FolderState::GivenUp
+            && status.folder.path.is_absolute()
+            && status.folder.path.to_str().is_some()
+    });
+    // Two disks can have a folder at the same path. It is watched for the one that is connected.
+    followed.sort_by_key(|status| {
+        (
+            status.folder.path.clone(),
+            status.state != FolderState::Here,
+        )
+    });
+    for status in followed {
+        let folder = status.folder;
+        if let Some(Following { tags, albums }) = folder.following
+            && list.iter().all(|other| other.path != folder.path)
+        {
+            list.push(Folder {
+                path: folder.path,
+                tags,
+                albums,
+                in_place: true,
+                follows: Some(folder.id),
+            });
+        }
+    }
+    Ok(list)
 }
 
 /// The watched folders. They have no status if this process does not watch.
@@ -200,8 +231,9 @@ pub async fn remove(ingest: &Ingest, path: PathBuf) -> Result<(), WatchError> {
 async fn replace(ingest: &Ingest, path: PathBuf, with: Option<Folder>) -> Result<()> {
     let here = ingest.clone();
     let change = move || {
-        let _changing = here.state.watched.changing.lock();
-        let before = folders(&here)?;
+        let mut known = here.state.watched.known.lock();
+        refresh(&here, &mut known)?;
+        let before = known.clone();
         let mut all = before.clone();
         all.retain(|folder| folder.path != path);
         if with.is_some() && all.len() >= FOLDERS_MAX {
@@ -219,7 +251,14 @@ async fn replace(ingest: &Ingest, path: PathBuf, with: Option<Folder>) -> Result
         if let Some(folder) = with {
             all.insert(position.unwrap_or(all.len()), folder);
         }
-        save(&here, &before, &with_followed(&here, &all))
+        all.retain(|folder| !folder.in_place);
+        if all
+            .iter()
+            .ne(before.iter().filter(|folder| !folder.in_place))
+        {
+            list_file(here.layout()).write(&all)?;
+        }
+        refresh(&here, &mut known)
     };
     ingest.tasks().blocking(change).await?;
     crate::folder_records::update(ingest).await
@@ -227,76 +266,14 @@ async fn replace(ingest: &Ingest, path: PathBuf, with: Option<Folder>) -> Result
 
 /// Watches the followed folders in place at the paths that they have now. It blocks.
 pub(crate) fn follow_folders(ingest: &Ingest) -> Result<()> {
-    let _changing = ingest.state.watched.changing.lock();
-    let before = folders(ingest)?;
-    save(ingest, &before, &with_followed(ingest, &before))
+    refresh(ingest, &mut ingest.state.watched.known.lock())
 }
 
-/// Marks the folders in place as followed that only the list of watched folders has. That happens if an older release
-/// has written the list, or if the list of folders in place was damaged.
-///
-/// Call this before the folders in place are located. Once a folder is found to have moved, its path here no longer
-/// names it.
-pub(crate) fn follow_listed(ingest: &Ingest) -> Result<()> {
-    let in_place = &ingest.stores().in_place;
-    let _changing = ingest.state.watched.changing.lock();
-    let before = folders(ingest)?;
-    // A folder that has left the list of folders in place on purpose is gone from its path too.
-    let is_lost = |folder: &Folder, id| in_place.folder(id).is_none() && folder.path.is_dir();
-    let is_new =
-        |folder: &&Folder| folder.in_place && folder.follows.is_none_or(|id| is_lost(folder, id));
-    let new = Vec::from_iter(before.iter().filter(is_new));
-    if new.is_empty() {
-        return Ok(());
-    }
-    for folder in new {
-        in_place.follow_listed(&folder.path, folder.following())?;
-    }
-    save(ingest, &before, &with_followed(ingest, &before))
-}
-
-/// Returns `all` with its entries for folders in place replaced by the folders that are followed now.
-fn with_followed(ingest: &Ingest, all: &[Folder]) -> Vec<Folder> {
-    let in_place = &ingest.stores().in_place;
-    let mut followed = in_place.folders();
-    followed.retain(|status| {
-        status.state != FolderState::GivenUp
-            && status.folder.path.is_absolute()
-            && status.folder.path.to_str().is_some()
-    });
-    // Two disks can have a folder at the same path. It is watched for the one that is connected.
-    followed.sort_by_key(|status| status.state != FolderState::Here);
-    let position = |path: &Path| {
-        all.iter()
-            .position(|folder| folder.path == path)
-            .unwrap_or(usize::MAX)
-    };
-    let mut list = Vec::from_iter(all.iter().filter(|folder| !folder.in_place).cloned());
-    for status in followed {
-        let folder = status.folder;
-        if let Some(Following { tags, albums }) = folder.following
-            && list.iter().all(|other| other.path != folder.path)
-        {
-            list.push(Folder {
-                path: folder.path,
-                tags,
-                albums,
-                in_place: true,
-                follows: Some(folder.id),
-            });
-        }
-    }
-    list.sort_by_key(|folder| position(&folder.path));
-    list
-}
-
-/// Writes the list `all` if it differs from `before`. Stops the tasks of the entries that have changed or gone, and
-/// starts tasks for the new entries.
-fn save(ingest: &Ingest, before: &[Folder], all: &[Folder]) -> Result<()> {
-    if before == all {
-        return Ok(());
-    }
-    list_file(ingest.layout()).write(&all.to_vec())?;
+/// Brings `known` up to date. Stops the tasks of the folders that have changed or gone, and starts tasks for the new
+/// ones.
+fn refresh(ingest: &Ingest, known: &mut Vec<Folder>) -> Result<()> {
+    let all = folders(ingest)?;
+    let before = std::mem::replace(known, all.clone());
     for folder in before.iter().filter(|folder| !all.contains(folder)) {
         if let Some((stop, _)) = ingest.state.watched.running.lock().remove(&folder.path) {
             stop.cancel();
@@ -314,14 +291,13 @@ fn save(ingest: &Ingest, before: &[Folder], all: &[Folder]) -> Result<()> {
 
 /// Starts a task for each watched folder. The tasks run until the library closes, and a second call does nothing.
 pub fn start(ingest: &Ingest) {
-    let _changing = ingest.state.watched.changing.lock();
+    let mut known = ingest.state.watched.known.lock();
     if ingest.state.watched.started.set(()).is_ok() {
-        let folders =
-            folders(ingest).inspect_err(|error| tracing::error!(%error, "no folder is watched"));
-        folders
-            .into_iter()
-            .flatten()
-            .for_each(|folder| spawn(ingest, folder));
+        // No folder has a task yet, so all of them count as new.
+        known.clear();
+        if let Err(error) = refresh(ingest, &mut known) {
+            tracing::error!(%error, "no folder is watched");
+        }
     }
 }
 

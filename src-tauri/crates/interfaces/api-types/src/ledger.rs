@@ -105,6 +105,10 @@ pub struct LedgerStatus {
     /// `GET /api/v1/held-changes`.
     #[serde(default)]
     pub held_changes: u64,
+    /// Whether an update has cancelled a purge that was waiting on this device, and its photos are still in the trash.
+    /// It is reported for 30 days.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub purge_cancelled: bool,
     /// How many links in a cloud were revoked or have hidden, trashed or purged photos, and show them until a device
     /// has deleted the files. See `GET /api/v1/links`.
     #[serde(default)]
@@ -350,6 +354,7 @@ impl LedgerStatus {
             read_only: status.is_read_only,
             access_paused: status.is_access_paused,
             theft: status.theft.clone().map(Into::into),
+            purge_cancelled: status.has_cancelled_purge,
             lost_files: status.lost_files.iter().map(Into::into).collect(),
             photos: status.photos,
             coming: status.coming,

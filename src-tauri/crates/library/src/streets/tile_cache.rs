@@ -2,7 +2,7 @@
 //! one reads only a small folder.
 //!
 //! A file's own time says when it was last used. So the time at which a tile was fetched is in a header before it:
-//! [`HEADER_MARK`] and the Unix milliseconds. Version 0.4 wrote no header, and its tiles count as old.
+//! [`HEADER_MARK`] and the Unix milliseconds.
 
 use std::path::{Path, PathBuf};
 use std::{fs, io};
@@ -40,12 +40,8 @@ impl TileCache {
         let path = self.path(tile);
         let bytes = fs::read(&path).ok()?;
         files::touch(&path);
-        let with_header = bytes
-            .strip_prefix(&[HEADER_MARK])
-            .and_then(<[u8]>::split_first_chunk);
-        let (fetched_ms, tile) = with_header.map_or((0, &bytes[..]), |(time, tile)| {
-            (i64::from_be_bytes(*time), tile)
-        });
+        let (time, tile) = bytes.strip_prefix(&[HEADER_MARK])?.split_first_chunk()?;
+        let fetched_ms = i64::from_be_bytes(*time);
         Some(Cached {
             bytes: tile.to_vec(),
             is_fresh: (0..FRESH_MS).contains(&now_ms().saturating_sub(fetched_ms)),
@@ -109,28 +105,5 @@ mod tests {
             assert_eq!(cache.get(tile).unwrap().bytes, [x as u8; 10_000]);
         }
         assert_eq!(cache.bytes(), u64::from(FOLDERS) * 2 * 10_009);
-    }
-
-    #[test]
-    fn a_tile_without_a_header_is_read_and_counts_as_old() {
-        let folder = tempfile::tempdir().unwrap();
-        let cache = TileCache {
-            folder: folder.path().to_owned(),
-            bytes_max: 1 << 30,
-        };
-        let (tile, bytes) = (
-            Tile::new(10, 1, 3).unwrap(),
-            b"\x1a\x07\x0a\x05water".to_vec(),
-        );
-        cache.put(tile, &bytes).unwrap();
-        assert!(cache.get(tile).unwrap().is_fresh);
-        fs::write(cache.path(tile), &bytes).unwrap();
-        assert_eq!(
-            cache.get(tile),
-            Some(Cached {
-                bytes,
-                is_fresh: false
-            })
-        );
     }
 }

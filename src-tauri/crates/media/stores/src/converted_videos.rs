@@ -58,8 +58,6 @@ impl ConvertedVideos {
     /// Opens or creates the folder in the library at `root`.
     pub fn open(root: &Path) -> io::Result<Self> {
         let drafts = root.join("thumbs");
-        // Those of earlier versions have pale colours if they are HDR. The next start tries this again.
-        let _ = files::remove_dir_all(drafts.join("videos"));
         let dir = drafts.join("videos-2");
         fs::create_dir_all(&dir)?;
         Ok(Self { drafts, dir })

@@ -171,7 +171,10 @@ fn is_better(now: &Metadata, known: &Metadata) -> bool {
             (one.title.clone(), one.typed_place.clone()),
         )
     };
+    // A photo whose date is only the time of its file counts as undated, so the same date from its name is better.
+    let is_undated = |one: &Metadata| one.taken.source == TakenSource::FileTime;
     facts(now) != facts(known)
+        || (is_undated(known) && !is_undated(now))
         || now.warnings.len() < known.warnings.len()
         || (known.thumbhash.is_empty() && !now.thumbhash.is_empty())
         || !now.exif.is_empty()

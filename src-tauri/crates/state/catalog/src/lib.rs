@@ -113,7 +113,7 @@ pub enum CatalogError {
         /// The reason.
         why: String,
     },
-    /// A version with another feature level has written other rows than this one would. Rebuild it too.
+    /// Another version has written other rows than this one would. Rebuild it too.
     #[error("the catalogue {path} must be rebuilt: {why}")]
     Outdated {
         /// The file.

@@ -64,6 +64,7 @@ struct Inner {
     stores: Stores,
     copies: Copies,
     former_folders: household::former_folders::Cache,
+    unrecorded_reports: Vec<kinfolio_catalog::Report>,
     /// The reference is weak, because recognition holds a `Core`, and a cycle would keep the library open.
     findings: OnceLock<Weak<dyn Findings>>,
     tasks: Tasks,

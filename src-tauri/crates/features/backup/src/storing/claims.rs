@@ -8,7 +8,6 @@ use std::time::Duration;
 use futures_util::future::join_all;
 use kinfolio_catalog::FileHash;
 use kinfolio_core::error::Result;
-use kinfolio_core::writing::purge_conflict;
 use kinfolio_node::{Height, TaskName};
 use sha2::{Digest, Sha256};
 use tokio::time::Instant;
@@ -54,19 +53,13 @@ pub(super) async fn unclaimed(
         ready.into_iter().map(times).collect::<Result<Vec<_>>>()
     });
     let has_majority = may_claim(backup);
-    let levels = backup.projection().view().levels()?;
-    let has_older = purge_conflict::others(backup)
-        .iter()
-        .any(|member| member.reachable && purge_conflict::is_older(&levels, member));
     let statuses = lost.await?.into_iter();
     let statuses = statuses.map(async |(id, size, generation, lost)| {
         let task = task(id, generation, address, lost)?;
-        let status = match has_majority {
-            // An older version that takes the photo for purged deletes each new copy. After the second loss, the upload
-            // waits while such a device is in reach.
-            _ if has_older && lost > 1 => ClaimStatus::Theirs,
-            true => claim_status(backup, &task).await?,
-            false => ClaimStatus::Undecided,
+        let status = if has_majority {
+            claim_status(backup, &task).await?
+        } else {
+            ClaimStatus::Undecided
         };
         let token = None;
         Ok((

@@ -73,15 +73,10 @@ struct StoredPlan {
     paths: Vec<String>,
     tags: Vec<String>,
     albums: Vec<String>,
-    #[serde(default)]
     download: bool,
-    #[serde(default)]
     unpack: bool,
-    #[serde(default)]
     in_place: bool,
-    #[serde(default)]
     holds: bool,
-    #[serde(default)]
     seen: StoredSnapshot,
 }
 

@@ -59,7 +59,7 @@ impl Head {
     }
 }
 
-/// The form of a [`SourceSnapshot`] in a journal. The journals of earlier releases have none.
+/// The form of a [`SourceSnapshot`] in a journal.
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct StoredSnapshot {
@@ -261,7 +261,7 @@ mod tests {
         fs::remove_file(photos.join("1.jpg")).unwrap();
         assert_eq!(snapshot.gone(&paths), [], "one photo less is no other card");
 
-        // An earlier version did not save this.
+        // A snapshot can be empty, as in a journal that was migrated.
         let old = SourceSnapshot::from(StoredSnapshot::default());
         assert_eq!(old.gone(&paths[..1]), []);
         fs::remove_dir_all(&card).unwrap();

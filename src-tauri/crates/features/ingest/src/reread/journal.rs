@@ -1,7 +1,7 @@
 //! The file in which `reread.rs` collects its results until it writes them to the ledger as one action.
 //!
 //! Reading a large library takes long, and the journal keeps the results across restarts. Losing it does no harm:
-//! photos without a result are read again. The same happens with a journal of release 0.2, which has no checksums.
+//! photos without a result are read again.
 
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
@@ -73,12 +73,10 @@ impl Journal {
 
 #[cfg(test)]
 mod tests {
-    use std::fs;
-
     use super::*;
 
     #[test]
-    fn results_survive_a_restart_and_those_without_checksums_are_read_again() {
+    fn results_survive_a_restart() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("reread");
         let id = FileHash([1; 32]);
@@ -87,8 +85,6 @@ mod tests {
             photos: vec![id],
             metadata: None,
         };
-        let length = (edit.encode().len() as u32).to_be_bytes();
-        fs::write(&path, [&[7; 8][..], &length, &edit.encode()].concat()).unwrap();
         let mut journal = Journal::open(&path).unwrap();
         assert!(journal.is_empty());
         journal.add(id, &edit).unwrap();

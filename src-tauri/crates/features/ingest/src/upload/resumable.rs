@@ -100,13 +100,11 @@ pub struct Progress {
     modified: Option<SystemTime>,
     zone: Option<String>,
     import: Option<ImportId>,
-    #[serde(default)]
     sender: Option<SenderId>,
-    /// The sender's scope. Release 0.2 knew only `phone`, and wrote none.
+    /// The sender's scope.
     scope: Option<Scope>,
     uploader: Option<SenderId>,
     /// Whether the origin is [`Origin::PersonWithoutKey`].
-    #[serde(default)]
     lacks_key: bool,
 }
 

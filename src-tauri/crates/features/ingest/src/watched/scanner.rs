@@ -235,8 +235,8 @@ impl Scanner {
                 };
                 self.left_out.add(&path, reason);
             } else if self.seen().contains(&fingerprint) {
-                // Release 0.2 stored the same fingerprint for imported and left-out files, so the file itself has to
-                // tell.
+                // A fingerprint without a reason does not prove an import, because migrated ones have no reasons. So a
+                // file that is no photo is still reported as left out.
                 if !has_media_name(&path)
                     && !is_online_only(&path)
                     && arriving::inspect_content(&path, &path).ok() == Some(Arrival::Other)

@@ -5,7 +5,6 @@
 //! photos are hashed again, and found to be duplicates.
 
 use std::collections::HashSet;
-use std::fs;
 use std::path::Path;
 
 use kinfolio_common::files;
@@ -41,12 +40,11 @@ pub(super) struct Seen {
 }
 
 impl Seen {
-    /// Reads the fingerprints. Release 0.2 wrote them to `path` itself, and later releases use a log beside that file.
+    /// Reads the fingerprints in the log at `path`.
     pub(super) fn read(path: &Path) -> Self {
         let mut fingerprints = HashSet::new();
-        let mut take = |bytes: &[u8]| fingerprints.extend(bytes.as_chunks().0.iter().copied());
-        take(&fs::read(path).unwrap_or_default());
-        let log = AppendLog::open(path.with_extension("log"), take, || Ok(())).ok();
+        let take = |bytes: &[u8]| fingerprints.extend(bytes.as_chunks().0.iter().copied());
+        let log = AppendLog::open(path.to_owned(), take, || Ok(())).ok();
         Self { fingerprints, log }
     }
 
@@ -74,8 +72,8 @@ impl Seen {
 
     /// Deletes the stored fingerprints of a folder that is no longer watched.
     pub(super) fn delete(path: &Path) {
-        // If this fails, the files only take a little room.
-        let _ = [path, &path.with_extension("log")].map(files::remove_file);
+        // If this fails, the file only takes a little room.
+        let _ = files::remove_file(path);
     }
 }
 
@@ -84,10 +82,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn files_seen_by_the_released_version_stay_seen() {
+    fn files_stay_seen_until_the_log_is_deleted() {
         let folder = tempfile::tempdir().unwrap();
-        let path = folder.path().join("card.seen");
-        fs::write(&path, [1; 20]).unwrap();
+        let path = folder.path().join("card.log");
+        Seen::read(&path).add(&[[1; 16]]);
         Seen::read(&path).add(&[[2; 16]]);
         assert_eq!(Seen::read(&path).fingerprints, [[1; 16], [2; 16]].into());
         Seen::delete(&path);

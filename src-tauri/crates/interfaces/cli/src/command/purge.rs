@@ -99,8 +99,7 @@ fn describe(done: &EditsDone) -> String {
             grouped(done.height)
         ),
         (_, State::Pending) => format!(
-            "{photos} will be purged as soon as a majority of the household's devices can be reached, and any \
-             device with an older version.\n"
+            "{photos} will be purged as soon as a majority of the household's devices can be reached.\n"
         ),
     }
 }

@@ -159,6 +159,13 @@ fn describe(status: &LedgerStatus) -> String {
             then join again"
         );
     }
+    if status.purge_cancelled {
+        push_line!(
+            text,
+            "trash      the update has cancelled a purge that was waiting for another device, so its photos are still \
+            in the trash: run `kinfolio purge` again if you want to delete them"
+        );
+    }
     for file in &status.lost_files {
         push_line!(text, "file       {}", safe(&file.detail));
     }

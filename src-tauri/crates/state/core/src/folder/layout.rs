@@ -76,7 +76,7 @@ paths! {
     /// The search index. Can be rebuilt.
     pub index = "index";
     /// Where the originals are that were left in place.
-    pub(crate) in_place = "in-place.log";
+    pub in_place = "files-in-place.log";
     /// Which original was at each path when it was last imported.
     pub sources = "sources.log";
     /// The files in place that somebody has deleted, and whether people were asked about them.
@@ -112,8 +112,8 @@ paths! {
     pub spooled_manifest = "bucket-checkpoint.card";
     /// What was read again from the files of photos, and is not in the ledger yet.
     pub reread = "reread";
-    /// Purges that wait because a device runs an older version.
-    pub held_purges = "purges.json";
+    /// Which migrations this library has had.
+    pub migrations = "migrations.json";
     /// Removals of devices that were begun here and are not finished.
     pub removals = "removals.json";
     /// An entry for each small file whose loss matters, which distinguishes a lost file from one that was never

@@ -82,8 +82,7 @@ impl Gate {
 
     /// Returns the records that hold all these edits of another branch until a person answers.
     ///
-    /// This is for batches that version 0.4 has adopted. It left out the part that had to wait, and kept that part
-    /// outside the ledger.
+    /// This is for edits that are known to need an answer, such as those that a migration finds outside the ledger.
     pub fn hold_all(&self, payloads: Vec<Bytes>) -> Vec<Bytes> {
         holding::hold_all(self.here, payloads)
     }

@@ -5,24 +5,18 @@
 //! once, and every device that knows of a theft keeps the originals that the stolen device purges afterwards, and puts
 //! their photos back into the trash.
 
-use std::collections::BTreeMap;
-
-use kinfolio_catalog::{FileHash, Height, HistoryEvent, Report, Standings, View};
+use kinfolio_catalog::{FileHash, HistoryEvent, Standings, View};
 
 use crate::Core;
 use crate::error::Result;
-use crate::folder::files::StateFile;
 
-/// The reports that count, including those of version 0.4 that are not in the ledger yet.
+/// The reports that count, including those that a migration has not written to the ledger yet.
 ///
 /// # Errors
 /// They cannot be read.
 pub fn read(core: &Core) -> Result<Standings> {
-    // Read the old file first. The migration writes to the ledger before it deletes the file, so in this order no
-    // report is missed.
-    let older = older_reports(core)?;
     let mut standings = core.projection().view().standings()?;
-    for report in older {
+    for &report in &core.inner.unrecorded_reports {
         standings.add(core.device(), report);
     }
     Ok(standings)
@@ -50,23 +44,4 @@ pub(crate) fn has_thief_purged(standings: &Standings, view: &View, id: &FileHash
         let theft = standings.theft_of(purge.edit.device);
         theft.is_some_and(|theft| purge.height > Some(theft.height))
     }))
-}
-
-/// The file in which version 0.4 has noted the ledger's height at each theft, by the id of the device.
-pub(crate) fn older_file(core: &Core) -> StateFile<BTreeMap<String, Height>> {
-    StateFile::json(core.layout().root().join("stolen.json"))
-}
-
-/// The thefts in the file of version 0.4, as reports.
-pub(crate) fn older_reports(core: &Core) -> Result<Vec<Report>> {
-    let heights = older_file(core).read_if_intact()?.unwrap_or_default();
-    let report = |(device, height): (String, Height)| {
-        Some(Report {
-            device: device.parse().ok()?,
-            is_stolen: true,
-            height,
-            key: None,
-        })
-    };
-    Ok(heights.into_iter().filter_map(report).collect())
 }

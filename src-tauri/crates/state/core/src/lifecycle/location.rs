@@ -206,6 +206,14 @@ pub fn set_aside(data: &Path) -> Result<PathBuf> {
 /// Checks that no file in place lies inside the library's folder. Such a file belongs to a person, and would change its
 /// path together with the library.
 fn expect_no_file_in_place(library: &Layout) -> Result<()> {
+    expect_outside(library, connected_paths(library)?.into_values())
+}
+
+/// Checks that none of these files in place lies inside the library's folder.
+///
+/// # Errors
+/// [`LocationError::HasFileInPlace`], or the folder cannot be found.
+pub fn expect_outside(library: &Layout, mut paths: impl Iterator<Item = PathBuf>) -> Result<()> {
     let inside = library
         .root()
         .canonicalize()
@@ -214,7 +222,7 @@ fn expect_no_file_in_place(library: &Layout) -> Result<()> {
         path.canonicalize()
             .is_ok_and(|path| path.starts_with(&inside))
     };
-    match connected_paths(library)?.into_values().find(is_inside) {
+    match paths.find(is_inside) {
         Some(path) => Err(LocationError::HasFileInPlace { path }.into()),
         None => Ok(()),
     }

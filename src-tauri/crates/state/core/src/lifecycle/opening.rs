@@ -10,7 +10,7 @@
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, OnceLock};
 
-use kinfolio_catalog::{Catalog, CatalogError, Settings};
+use kinfolio_catalog::{Catalog, CatalogError, Report, Settings};
 use kinfolio_common::files::{self, FileLock};
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{NetworkOptions, Node, RestorePermission};
@@ -87,6 +87,8 @@ pub struct CoreParts {
     pub catalog: Catalog,
     /// The household's settings.
     pub agreed: watch::Sender<Settings>,
+    /// Reports of this device that the ledger may still lack. They count from the start of the first task.
+    pub unrecorded_reports: Vec<Report>,
     index: Index,
     /// Set if the catalogue is a checkpoint from elsewhere that is not verified yet.
     proving: Option<CheckpointVerification>,
@@ -102,6 +104,14 @@ impl Locked {
     pub fn open(layout: Layout) -> Result<Self> {
         layout.expect_library()?;
         let lock = lock(&layout)?;
+        Self::with_lock(layout, lock)
+    }
+
+    /// As [`Locked::open`], for a caller that has taken the library's lock to migrate its files.
+    ///
+    /// # Errors
+    /// The library cannot be read.
+    pub fn with_lock(layout: Layout, lock: FileLock) -> Result<Self> {
         small_files::check_all(layout.root());
         Token::replace_if_lost(&layout.token());
         let settings = DeviceSettings::read(&layout.settings())?;
@@ -181,6 +191,7 @@ impl Locked {
         Ok(CoreParts {
             index: index.map_or_else(|| rebuilding::open_index(&self.layout, &node), Ok)?,
             agreed: watch::Sender::new(catalog.snapshot()?.settings()?),
+            unrecorded_reports: Vec::new(),
             locked: self,
             node,
             catalog,
@@ -232,6 +243,7 @@ impl CoreParts {
             projection,
             writing: Writing::default(),
             former_folders: Default::default(),
+            unrecorded_reports: self.unrecorded_reports,
             findings: OnceLock::new(),
             stores: Stores {
                 originals: served.originals,
@@ -275,7 +287,6 @@ impl CoreParts {
             worker::start(&core, feature_level::Announcing);
             worker::start(&core, pending::FromDevices);
         }
-        worker::start(&core, crate::writing::reports::Migrating);
         worker::start(&core, copy_counts::Measuring);
         worker::start(&core, copy_counts::Counting);
         worker::start(&core, followers::SettingsFollower);

@@ -24,7 +24,7 @@ mod answers;
 mod destinations;
 mod files;
 mod folder;
-mod journal;
+pub mod journal;
 mod likely;
 mod locating;
 mod moving;
@@ -101,7 +101,8 @@ struct Caches {
 pub type PathKey = [u8; 16];
 
 impl InPlace {
-    pub(crate) fn open(layout: &Layout) -> Result<Self> {
+    /// Reads the list. The caller has the library's lock.
+    pub fn open(layout: &Layout) -> Result<Self> {
         let (log, table) = journal::open(layout)?;
         Ok(Self {
             library: layout.root().to_owned(),

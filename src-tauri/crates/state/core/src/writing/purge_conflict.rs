@@ -6,8 +6,7 @@
 //! is a photo that a stolen device has purged. While such work may still be on its way, the copies are kept.
 
 use kinfolio_catalog::{
-    FeatureLevel, FileHash, HistoryEntry, HistoryEvent, Levels, LibraryEdit, PhotoAdded,
-    PhotoChange, Standings, View,
+    FileHash, HistoryEntry, HistoryEvent, LibraryEdit, PhotoAdded, PhotoChange, Standings, View,
 };
 use kinfolio_node::{MemberStatus, Role};
 
@@ -44,11 +43,6 @@ pub fn away(core: &Core) -> Vec<MemberStatus> {
         .collect()
 }
 
-/// Whether a member may run a version with older rules for purges.
-pub fn is_older(levels: &Levels, member: &MemberStatus) -> bool {
-    member.first_release || levels.announced_by(member.id) < Some(FeatureLevel::WHOLE_PHOTOS)
-}
-
 /// Decides what becomes of the copies of a purged original, on devices and in backups alike. `view` must contain the
 /// edits of those `others` that are in reach: see `pending::has_heard_all`.
 pub fn fate(
@@ -61,12 +55,9 @@ pub fn fate(
         return Ok(Fate::Restore);
     }
     let unheard = view.snapshot().unheard_since_purge(id)?;
-    let levels = view.levels()?;
     // A device without a copy could not bring the original back, so wait until it has written something after the
-    // purge. An older version does not confirm purges, so it is enough that it is in reach.
-    let is_awaited = |member: &MemberStatus| {
-        unheard.contains(&member.id) && !(member.reachable && is_older(&levels, member))
-    };
+    // purge.
+    let is_awaited = |member: &MemberStatus| unheard.contains(&member.id);
     let taken_out = taken_out_of_trash(view, id)?;
     let is_taken_out_decided = taken_out.as_ref().is_some_and(|edit| edit.height.is_some());
     let has_conflict = view.is_purge_contested(id)? || taken_out.is_some();

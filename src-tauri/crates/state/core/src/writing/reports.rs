@@ -10,9 +10,6 @@ use kinfolio_node::DeviceId;
 use super::submit::{edit_context, send};
 use crate::Core;
 use crate::error::Result;
-use crate::household::standing::{older_file, older_reports};
-use crate::tasks::power::Work;
-use crate::tasks::worker::{Errors, Next, Trigger, Worker};
 
 /// Records a report, unless this device has made it before. That needs no majority.
 ///
@@ -28,7 +25,11 @@ pub async fn report(core: &Core, device: DeviceId, is_stolen: bool) -> Result<()
     record(core, report).await
 }
 
-async fn record(core: &Core, report: Report) -> Result<()> {
+/// As [`report`], for a report that was made earlier.
+///
+/// # Errors
+/// The ledger cannot write.
+pub async fn record(core: &Core, report: Report) -> Result<()> {
     let known = core.projection().view().standings()?;
     if !known.has(core.device(), report.device, report.is_stolen) {
         send(
@@ -38,25 +39,4 @@ async fn record(core: &Core, report: Report) -> Result<()> {
         .await?;
     }
     Ok(())
-}
-
-/// The worker that moves the thefts from version 0.4's file `stolen.json` into the ledger, and then deletes that file.
-pub(crate) struct Migrating;
-
-impl Worker for Migrating {
-    const WORK: Work = Work::Essential;
-    const ERRORS: Errors =
-        Errors::Log("cannot record the thefts that an earlier version has noted");
-    const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
-
-    async fn round(&mut self, core: &Core) -> Result<Next> {
-        for report in older_reports(core)? {
-            if !core.may_record() {
-                return Ok(Next::Change);
-            }
-            record(core, report).await?;
-        }
-        older_file(core).remove()?;
-        Ok(Next::Done)
-    }
 }

@@ -1,6 +1,6 @@
 //! Notices when one of a library's small files is lost or damaged, and repairs or reports that.
 //!
-//! A missing file usually means that it was never written, as in a new, restored or older library. That reading is
+//! A missing file usually means that it was never written, as in a new or restored library. That reading is
 //! dangerous after a loss: without `secrets.json`, a library would behave as if it had no password. So the folder
 //! `spare` has an entry for each file of [`ALL`] that has ever existed, and a file that is missing although it has an
 //! entry is lost. The loss of a file together with its entry goes unnoticed.
@@ -56,12 +56,11 @@ pub const SECRETS: &str = "secrets.json";
 const TOKEN: &str = "api-token";
 
 /// All files whose loss matters.
-pub const ALL: [SmallFile; 16] = [
+pub const ALL: [SmallFile; 13] = [
     file(SECRETS, OnLoss::DenyAccess(messages::SECRETS_LOST)),
     file("access.json", OnLoss::DenyAccess(messages::SESSIONS_LOST)),
     file("removals.json", OnLoss::PutBack),
     file("updated-folders.json", OnLoss::PutBack),
-    file("purges.json", OnLoss::PutBack),
     file("restored-from", OnLoss::PutBack),
     file("after-gap.json", OnLoss::PutBack),
     file("network.json", OnLoss::PutBack),
@@ -69,11 +68,8 @@ pub const ALL: [SmallFile; 16] = [
     file("model-download.json", OnLoss::PutBack),
     file("watched/folders.json", OnLoss::PutBack),
     file(TOKEN, OnLoss::Report(messages::TOKEN_LOST)),
-    file("in-place.log", OnLoss::Report(messages::PLACES_LOST)),
+    file("files-in-place.log", OnLoss::Report(messages::PLACES_LOST)),
     file("library.toml", OnLoss::Report(messages::SETTINGS_LOST)),
-    // Only version 0.4 writes these two. They are deleted once the ledger has their contents.
-    file("stolen.json", OnLoss::PutBack),
-    file("held-changes", OnLoss::PutBack),
 ];
 
 const fn file(name: &'static str, on_loss: OnLoss) -> SmallFile {

@@ -38,7 +38,7 @@ impl InPlace {
         self.add_folder(path, Some(following))
     }
 
-    /// As [`InPlace::follow`], for a folder that an older version has followed. The path is only looked up in the list
+    /// As [`InPlace::follow`], for a folder that was followed before. The path is only looked up in the list
     /// and not in the file system, because another disk may be connected there now.
     pub fn follow_listed(&self, path: &Path, following: Following) -> Result<()> {
         let listed = self
@@ -79,8 +79,8 @@ impl InPlace {
         Ok(())
     }
 
-    /// Lists the second copies that a version before 0.5 has seen. That version stored only the keys of their paths, so
-    /// each folder is walked once to find the paths again.
+    /// Lists the second copies of which only the keys of their paths are known. Each folder that may have some is
+    /// walked once to find the paths again, when its disk is connected.
     pub fn list_older_copies(&self) -> Result<()> {
         for status in self.folders() {
             let folder = status.folder;

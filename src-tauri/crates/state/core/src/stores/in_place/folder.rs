@@ -49,7 +49,8 @@ pub struct Folder {
     pub(super) destinations: BTreeSet<FolderId>,
     /// What is known about clones of its disk.
     pub(super) clones: Clones,
-    /// Whether it may have second copies of which a version before 0.5 has not noted the paths.
+    /// Whether it was reconstructed from the paths of its files, and has not been walked since. It may then have second
+    /// copies whose paths are not listed.
     pub(super) has_unlisted_copies: bool,
     /// The lost or removed device from which this device has taken the folder over.
     pub taken_from: Option<DeviceId>,

@@ -1,12 +1,5 @@
-//! Stores the list of folders and files in place on disk, as `in-place.log`. Each change of the table is one record in
-//! an [`AppendLog`], in postcard's format, and opening the library replays the records.
-//!
-//! A record begins with a [`RecordHead`], whose encoding versions 0.3 and 0.4 use too. Since 0.5, more bytes follow:
-//! which folder a file is in, and what is known about a folder. Older versions ignore these bytes and read the absolute
-//! paths, so a downgrade still finds the files. Records without these bytes are from an older version, and [`older`]
-//! converts them.
-
-mod older;
+//! Stores the list of folders and files in place on disk, as `files-in-place.log`. Each change of the table is one
+//! [`StoredRecord`] in an [`AppendLog`], in postcard's format, and opening the library replays the records.
 
 use std::collections::{BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
@@ -25,42 +18,39 @@ use super::table::{Entry, ListedFile, Mark, Move, Record, Table};
 use crate::error::Result;
 use crate::folder::files::AppendLog;
 use crate::folder::layout::Layout;
-use older::Older;
 
-/// The start of a record. Postcard encodes a variant by its position, so the order must not change. Paths are bytes,
-/// because they need not be Unicode.
-#[derive(Serialize, Deserialize)]
-enum RecordHead<'a> {
-    /// A [`FolderRest`] follows.
-    Folder(&'a [u8]),
-    /// A [`FileRest`] follows.
-    File {
-        id: [u8; 32],
-        path: &'a [u8],
-        key: PathKey,
-        /// The root of its disk.
-        disk: Option<&'a [u8]>,
-        state: FileState,
-        is_trusted: bool,
-    },
-    /// Only older versions write this.
-    Forgotten([u8; 32]),
-    Released([u8; 32], PathKey),
-    Duplicate([u8; 32], PathKey),
-    /// The new path follows, as an option.
-    Moved([u8; 32], &'a [u8]),
-    MoveRecorded([u8; 32]),
+/// A change of the list as the log has it. Postcard encodes variants and fields by their positions, so another order
+/// needs a migration. Paths are bytes, because they need not be Unicode.
+#[derive(Debug, Serialize, Deserialize)]
+pub enum StoredRecord {
+    /// A new folder with its path, or other values for a listed one.
+    Folder(Vec<u8>, StoredFolder),
+    /// Removes a folder with its files.
     FolderRemoved(FolderId),
-    FileRemoved([u8; 32], FolderId, &'a [u8]),
+    /// Adds a file, or replaces the one with the same original, folder and path.
+    File(StoredFile),
+    /// Removes the file of an original that has this path inside a folder.
+    FileRemoved([u8; 32], FolderId, Vec<u8>),
+    /// Removes all files of a purged original. The path with this key stays known.
+    Released([u8; 32], PathKey),
+    /// The path with this key is known as a person's file of an original.
+    Known([u8; 32], PathKey),
+    /// A file of an original has moved from one path to another, or is gone.
+    Moved([u8; 32], Vec<u8>, Option<Vec<u8>>),
+    /// The earliest move of an original has been dealt with.
+    MoveRecorded([u8; 32]),
 }
 
-#[derive(Serialize, Deserialize)]
-struct FolderRest<'a> {
-    id: FolderId,
-    name: &'a str,
-    real: &'a [u8],
-    disk_root: &'a [u8],
-    disk_id: Option<&'a str>,
+/// A [`Folder`] without its path.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct StoredFolder {
+    /// The folder's id.
+    pub id: FolderId,
+    name: String,
+    real: Vec<u8>,
+    /// The root of its disk.
+    pub disk_root: Vec<u8>,
+    disk_id: Option<String>,
     may_hang: bool,
     is_imported: bool,
     following: Option<Following>,
@@ -73,12 +63,110 @@ struct FolderRest<'a> {
     taken_from: Option<[u8; 16]>,
 }
 
-#[derive(Serialize, Deserialize)]
-struct FileRest {
-    folder: FolderId,
-    /// How many names at the end of its path are inside that folder.
-    depth: usize,
-    mark: Mark,
+/// A listed file. It repeats where its folder is, so that the file is still found if the folder's record is damaged.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct StoredFile {
+    /// The original.
+    pub id: [u8; 32],
+    /// The folder that it is in.
+    pub folder: FolderId,
+    /// That folder's path.
+    pub folder_path: Vec<u8>,
+    /// The root of that folder's disk.
+    pub disk_root: Vec<u8>,
+    /// The file's path inside the folder.
+    pub inside: Vec<u8>,
+    /// The key of its path.
+    pub key: PathKey,
+    /// Its length and times when it was hashed.
+    pub state: FileState,
+    /// False if it has to be hashed before it is read.
+    pub is_trusted: bool,
+    /// What was decided about it.
+    pub mark: Mark,
+}
+
+impl StoredRecord {
+    /// The bytes of the record in the log.
+    pub fn encode(&self) -> Vec<u8> {
+        postcard::to_stdvec(self).expect("plain values can be written to memory")
+    }
+}
+
+impl StoredFolder {
+    /// A new folder of which only its path and the root of its disk are known. It gets the id of its disk when it is
+    /// first located.
+    pub fn reconstructed(path: &Path, disk_root: PathBuf, seen_ms: i64) -> Self {
+        Self::of(&reconstructed(path, disk_root, seen_ms))
+    }
+
+    fn of(folder: &Folder) -> Self {
+        Self {
+            id: folder.id,
+            name: folder.name.clone(),
+            real: path_bytes(&folder.real),
+            disk_root: path_bytes(&folder.disk.root),
+            disk_id: folder.disk.id.clone(),
+            may_hang: folder.disk.may_hang,
+            is_imported: folder.is_imported,
+            following: folder.following.clone(),
+            seen_ms: folder.seen_ms,
+            is_given_up: folder.is_given_up,
+            has_successor: folder.has_successor,
+            destinations: folder.destinations.clone(),
+            clones: folder.clones,
+            has_unlisted_copies: folder.has_unlisted_copies,
+            taken_from: folder.taken_from.map(|device| device.0),
+        }
+    }
+
+    fn at(self, path: Vec<u8>) -> Option<Folder> {
+        Some(Folder {
+            id: self.id,
+            name: self.name,
+            path: path_from_bytes(path)?,
+            real: path_from_bytes(self.real)?,
+            disk: Disk {
+                root: path_from_bytes(self.disk_root)?,
+                id: self.disk_id,
+                may_hang: self.may_hang,
+            },
+            is_imported: self.is_imported,
+            following: self.following,
+            seen_ms: self.seen_ms,
+            is_given_up: self.is_given_up,
+            has_successor: self.has_successor,
+            destinations: self.destinations,
+            clones: self.clones,
+            has_unlisted_copies: self.has_unlisted_copies,
+            taken_from: self.taken_from.map(DeviceId),
+        })
+    }
+}
+
+fn reconstructed(path: &Path, disk_root: PathBuf, seen_ms: i64) -> Folder {
+    let disk = Disk {
+        root: disk_root,
+        ..Disk::default()
+    };
+    Folder {
+        is_imported: true,
+        seen_ms,
+        has_unlisted_copies: true,
+        ..Folder::at(path, path.to_owned(), disk)
+    }
+}
+
+/// A path as a [`StoredRecord`] has it.
+pub fn path_bytes(path: &Path) -> Vec<u8> {
+    path.as_os_str().as_encoded_bytes().to_vec()
+}
+
+/// When the log at `path` was last written, in Unix milliseconds. A reconstructed folder counts as seen at that time.
+pub fn written_ms(path: &Path) -> i64 {
+    let written = path.metadata().and_then(|log| log.modified()).ok();
+    let since = written.and_then(|at| at.duration_since(UNIX_EPOCH).ok());
+    since.map_or(0, |since| since.as_millis().try_into().unwrap_or(0))
 }
 
 /// Encodes records that are about to be applied to this table.
@@ -87,221 +175,115 @@ pub(super) fn encode(records: &[Record], table: &Table) -> Vec<Vec<u8>> {
     let mut changed = HashMap::new();
     let mut encoded = Vec::with_capacity(records.len());
     for record in records {
-        encoded.push(match record {
+        let stored = match record {
             Record::Folder(folder) => {
                 changed.insert(folder.id, &**folder);
-                encode_folder(folder)
+                StoredRecord::Folder(path_bytes(&folder.path), StoredFolder::of(folder))
             }
             Record::File(id, entry) => {
                 let listed = || table.folders.get(&entry.folder).map(|row| &row.folder);
-                match changed.get(&entry.folder).copied().or_else(listed) {
-                    Some(folder) => encode_file(*id, entry, folder),
-                    None => continue,
-                }
+                let Some(folder) = changed.get(&entry.folder).copied().or_else(listed) else {
+                    continue;
+                };
+                StoredRecord::File(StoredFile {
+                    id: id.0,
+                    folder: folder.id,
+                    folder_path: path_bytes(&folder.path),
+                    disk_root: path_bytes(&folder.disk.root),
+                    inside: path_bytes(&entry.inside),
+                    key: entry.key,
+                    state: entry.state,
+                    is_trusted: entry.is_trusted,
+                    mark: entry.mark,
+                })
             }
-            Record::FolderRemoved(id) => to_bytes(&RecordHead::FolderRemoved(*id)),
+            Record::FolderRemoved(id) => StoredRecord::FolderRemoved(*id),
             Record::FileRemoved(id, folder, inside) => {
-                to_bytes(&RecordHead::FileRemoved(id.0, *folder, bytes(inside)))
+                StoredRecord::FileRemoved(id.0, *folder, path_bytes(inside))
             }
-            Record::Released(id, key) => to_bytes(&RecordHead::Released(id.0, *key)),
-            Record::Known(id, key) => to_bytes(&RecordHead::Duplicate(id.0, *key)),
-            Record::Moved(Move { id, from, to, .. }) => to_bytes(&(
-                RecordHead::Moved(id.0, bytes(from)),
-                to.as_deref().map(bytes),
-            )),
-            Record::MoveRecorded(id) => to_bytes(&RecordHead::MoveRecorded(id.0)),
-        });
+            Record::Released(id, key) => StoredRecord::Released(id.0, *key),
+            Record::Known(id, key) => StoredRecord::Known(id.0, *key),
+            Record::Moved(Move { id, from, to, .. }) => {
+                StoredRecord::Moved(id.0, path_bytes(from), to.as_deref().map(path_bytes))
+            }
+            Record::MoveRecorded(id) => StoredRecord::MoveRecorded(id.0),
+        };
+        encoded.push(stored.encode());
     }
     encoded
 }
 
-fn encode_folder(folder: &Folder) -> Vec<u8> {
-    let rest = FolderRest {
-        id: folder.id,
-        name: &folder.name,
-        real: bytes(&folder.real),
-        disk_root: bytes(&folder.disk.root),
-        disk_id: folder.disk.id.as_deref(),
-        may_hang: folder.disk.may_hang,
-        is_imported: folder.is_imported,
-        following: folder.following.clone(),
-        seen_ms: folder.seen_ms,
-        is_given_up: folder.is_given_up,
-        has_successor: folder.has_successor,
-        destinations: folder.destinations.clone(),
-        clones: folder.clones,
-        has_unlisted_copies: folder.has_unlisted_copies,
-        taken_from: folder.taken_from.map(|device| device.0),
-    };
-    to_bytes(&(RecordHead::Folder(bytes(&folder.path)), rest))
-}
-
-fn encode_file(id: FileHash, entry: &Entry, folder: &Folder) -> Vec<u8> {
-    let path = folder.path.join(&entry.inside);
-    let start = RecordHead::File {
-        id: id.0,
-        path: bytes(&path),
-        key: entry.key,
-        disk: Some(bytes(&folder.disk.root)),
-        state: entry.state,
-        is_trusted: entry.is_trusted,
-    };
-    let rest = FileRest {
-        folder: folder.id,
-        depth: entry.inside.iter().count(),
-        mark: entry.mark,
-    };
-    to_bytes(&(start, rest))
-}
-
-fn bytes(path: &Path) -> &[u8] {
-    path.as_os_str().as_encoded_bytes()
-}
-
-fn read_path(bytes: &[u8]) -> Option<PathBuf> {
-    path_from_bytes(bytes.into())
-}
-
-fn to_bytes(value: &impl Serialize) -> Vec<u8> {
-    postcard::to_stdvec(value).expect("plain values can be written to memory")
-}
-
 /// Builds the table from the records of a log.
+#[derive(Default)]
 struct Replay {
     table: Table,
-    older: Older,
-    /// When the log was last written. A folder that has no record of its own counts as seen at that time.
+    /// See [`written_ms`].
     written_ms: i64,
     records: usize,
-    /// False if a record could not be decoded, because a later version has written it. The log must not be rewritten
+    /// Whether a record could not be decoded, such as a path of another operating system. The log must not be rewritten
     /// then, or that record would be lost.
-    is_understood: bool,
+    has_skipped: bool,
 }
 
 impl Replay {
-    fn of(layout: &Layout) -> Self {
-        let written = layout.in_place().metadata().and_then(|log| log.modified());
-        let since = written
-            .ok()
-            .and_then(|at| at.duration_since(UNIX_EPOCH).ok());
-        Self {
-            table: Table::default(),
-            older: Older::default(),
-            written_ms: since
-                .and_then(|since| since.as_millis().try_into().ok())
-                .unwrap_or(0),
-            records: 0,
-            is_understood: true,
-        }
-    }
-
     fn take(&mut self, record: &[u8]) {
+        let stored = postcard::from_bytes(record).ok();
         self.records += 1;
-        self.is_understood &= self.decode(record).is_some();
+        self.has_skipped |= stored.and_then(|stored| self.apply(stored)).is_none();
     }
 
-    /// Applies one record to the table. `None` if it cannot be decoded.
-    fn decode(&mut self, record: &[u8]) -> Option<()> {
-        let (start, rest) = postcard::take_from_bytes(record).ok()?;
-        if self.older.takes(&start, rest, &mut self.table) {
-            return Some(());
-        }
-        let record = match start {
-            RecordHead::Folder(path) => Record::folder(decode_folder(path, rest)?),
-            RecordHead::File {
-                id,
-                path,
-                key,
-                disk,
-                state,
-                is_trusted,
-            } => {
-                let FileRest {
-                    folder,
-                    depth,
-                    mark,
-                } = postcard::from_bytes(rest).ok()?;
-                let path = read_path(path)?;
-                let top = path.ancestors().nth(depth)?;
-                let inside = path.strip_prefix(top).ok()?.to_owned();
-                // The folder's own record was lost to damage, so reconstruct the folder from the file's path.
-                if !self.table.folders.contains_key(&folder) {
-                    let root = disk.and_then(read_path).unwrap_or_default();
-                    let made = older::folder(top, root, self.written_ms);
-                    self.table
-                        .apply(Record::folder(Folder { id: folder, ..made }));
+    /// Applies one record to the table. `None` if it has a path that this system cannot have.
+    fn apply(&mut self, stored: StoredRecord) -> Option<()> {
+        let record = match stored {
+            StoredRecord::Folder(path, folder) => Record::folder(folder.at(path)?),
+            StoredRecord::FolderRemoved(id) => Record::FolderRemoved(id),
+            StoredRecord::File(file) => {
+                // The folder's own record was lost to damage.
+                if !self.table.folders.contains_key(&file.folder) {
+                    let path = path_from_bytes(file.folder_path)?;
+                    let made =
+                        reconstructed(&path, path_from_bytes(file.disk_root)?, self.written_ms);
+                    let id = file.folder;
+                    self.table.apply(Record::folder(Folder { id, ..made }));
                 }
                 let entry = Entry {
-                    folder,
-                    inside,
-                    key,
-                    state,
-                    is_trusted,
-                    mark,
+                    folder: file.folder,
+                    inside: path_from_bytes(file.inside)?,
+                    key: file.key,
+                    state: file.state,
+                    is_trusted: file.is_trusted,
+                    mark: file.mark,
                 };
-                Record::File(FileHash(id), entry)
+                Record::File(FileHash(file.id), entry)
             }
-            RecordHead::Forgotten(_) => return None,
-            RecordHead::Released(id, key) => Record::Released(FileHash(id), key),
-            RecordHead::Duplicate(id, key) => Record::Known(FileHash(id), key),
-            RecordHead::Moved(id, from) => {
-                let to: Option<&[u8]> = postcard::from_bytes(rest).ok()?;
-                Record::Moved(Move::new(
-                    FileHash(id),
-                    read_path(from)?,
-                    to.and_then(read_path),
-                ))
+            StoredRecord::FileRemoved(id, folder, inside) => {
+                Record::FileRemoved(FileHash(id), folder, path_from_bytes(inside)?)
             }
-            RecordHead::MoveRecorded(id) => Record::MoveRecorded(FileHash(id)),
-            RecordHead::FolderRemoved(id) => Record::FolderRemoved(id),
-            RecordHead::FileRemoved(id, folder, inside) => {
-                Record::FileRemoved(FileHash(id), folder, read_path(inside)?)
-            }
+            StoredRecord::Released(id, key) => Record::Released(FileHash(id), key),
+            StoredRecord::Known(id, key) => Record::Known(FileHash(id), key),
+            StoredRecord::Moved(id, from, to) => Record::Moved(Move::new(
+                FileHash(id),
+                path_from_bytes(from)?,
+                to.and_then(path_from_bytes),
+            )),
+            StoredRecord::MoveRecorded(id) => Record::MoveRecorded(FileHash(id)),
         };
         self.table.apply(record);
         Some(())
     }
-
-    /// The table, and whether records of an older version went into it.
-    fn finish(mut self) -> (Table, bool) {
-        let was_older = self.older.convert(&mut self.table, self.written_ms);
-        (self.table, was_older)
-    }
 }
 
-fn decode_folder(path: &[u8], rest: &[u8]) -> Option<Folder> {
-    let rest: FolderRest<'_> = postcard::from_bytes(rest).ok()?;
-    Some(Folder {
-        id: rest.id,
-        name: rest.name.to_owned(),
-        path: read_path(path)?,
-        real: read_path(rest.real)?,
-        disk: Disk {
-            root: read_path(rest.disk_root)?,
-            id: rest.disk_id.map(str::to_owned),
-            may_hang: rest.may_hang,
-        },
-        is_imported: rest.is_imported,
-        following: rest.following,
-        seen_ms: rest.seen_ms,
-        is_given_up: rest.is_given_up,
-        has_successor: rest.has_successor,
-        destinations: rest.destinations,
-        clones: rest.clones,
-        has_unlisted_copies: rest.has_unlisted_copies,
-        taken_from: rest.taken_from.map(DeviceId),
-    })
-}
-
-/// Opens the log. It is written again if it is from an older version, or if most of it is outdated.
+/// Opens the log. It is written again if most of it is outdated.
 pub(super) fn open(layout: &Layout) -> Result<(AppendLog, Table)> {
-    let mut replay = Replay::of(layout);
+    let mut replay = Replay {
+        written_ms: written_ms(&layout.in_place()),
+        ..Replay::default()
+    };
     let mut log = AppendLog::open(layout.in_place(), |record| replay.take(record), || Ok(()))?;
-    let (records, is_understood) = (replay.records, replay.is_understood);
-    let (table, was_older) = replay.finish();
-    let is_long = records > 2 * (table.by_path.len() + table.folders.len());
-    if is_understood
-        && (was_older || is_long)
+    let table = replay.table;
+    let is_long = replay.records > 2 * (table.by_path.len() + table.folders.len());
+    if is_long
+        && !replay.has_skipped
         && let Err(error) = log.replace(encode(&all_records(&table), &table))
     {
         tracing::warn!(%error, "the list of files in place stays longer than it has to be");
@@ -338,9 +320,21 @@ fn all_records(table: &Table) -> Vec<Record> {
 /// # Errors
 /// The list cannot be read.
 pub fn connected_paths(layout: &Layout) -> Result<HashMap<FileHash, PathBuf>> {
-    let mut replay = Replay::of(layout);
+    let mut replay = Replay::default();
     AppendLog::read(&layout.in_place(), |record| replay.take(record))?;
-    let (table, _) = replay.finish();
+    Ok(paths_in(&replay.table))
+}
+
+/// As [`connected_paths`], for a log that has these records.
+pub fn connected_paths_of(records: Vec<StoredRecord>) -> HashMap<FileHash, PathBuf> {
+    let mut replay = Replay::default();
+    for record in records {
+        replay.apply(record);
+    }
+    paths_in(&replay.table)
+}
+
+fn paths_in(table: &Table) -> HashMap<FileHash, PathBuf> {
     let is_connected = |folder: &Folder| {
         let nearest = folder.path.ancestors().find(|ancestor| ancestor.is_dir());
         let disk = nearest.and_then(|nearest| platform::disk_of(nearest).ok());
@@ -371,5 +365,5 @@ pub fn connected_paths(layout: &Layout) -> Result<HashMap<FileHash, PathBuf>> {
         let file = near.iter().copied().find(has_size).or(gone.copied());
         paths.extend(file.map(|file| (*id, file.path.clone())));
     }
-    Ok(paths)
+    paths
 }

@@ -140,10 +140,10 @@ impl InPlace {
         }
         // Two disks without ids may be one disk under a new letter, so the folder moves. If either has an id, they are
         // two disks, and the old folder stays listed. Otherwise the old disk's copy would be taken for the folder if
-        // that is renamed on the new disk. A version before 0.5 has recorded no ids, so its folders may be on any disk.
-        let is_from_older_version = folder.has_unlisted_copies;
+        // that is renamed on the new disk. A folder that was reconstructed has no id, so it may be on any disk.
+        let is_reconstructed = folder.has_unlisted_copies;
         let may_be_same_disk =
-            folder.disk.id.is_none() && (found.disk.id.is_none() || is_from_older_version);
+            folder.disk.id.is_none() && (found.disk.id.is_none() || is_reconstructed);
         if may_be_same_disk && found.files.iter().all(Option::is_some) {
             self.move_folder(&folder, &files, &found)
         } else {

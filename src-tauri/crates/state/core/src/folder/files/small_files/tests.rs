@@ -49,7 +49,7 @@ fn each_file_with_a_copy_is_put_back() {
 #[test]
 fn a_file_that_is_lost_while_the_library_is_open_is_put_back_when_it_is_read() {
     let root = tempfile::tempdir().unwrap();
-    let path = root.path().join("purges.json");
+    let path = root.path().join("removals.json");
     let file = StateFile::<Map>::json(path.clone());
     let value = Map::from([("a".to_owned(), 1)]);
     file.write(&value).unwrap();
@@ -57,9 +57,9 @@ fn a_file_that_is_lost_while_the_library_is_open_is_put_back_when_it_is_read() {
     assert_eq!(file.read().unwrap(), Some(value));
 
     files::remove_file(&path).unwrap();
-    fs::write(root.path().join("spare/purges.json"), "").unwrap();
+    fs::write(root.path().join("spare/removals.json"), "").unwrap();
     assert_eq!(file.read().unwrap(), None);
-    assert_eq!(names(root.path()), [("purges.json", false)]);
+    assert_eq!(names(root.path()), [("removals.json", false)]);
 }
 
 #[test]

@@ -1,0 +1,258 @@
+//! Converts `in-place.log` of versions 0.3 to 0.5 into today's list of folders and files in place.
+//!
+//! Versions 0.3 and 0.4 stored one absolute path for each original, the mount point of its disk, and a list of folders
+//! to search. They did not store which folder a file is in, so their files are collected and assigned at the end.
+//! Version 0.5 began each record in the same way, and added the rest behind that. One log can have both kinds, if
+//! somebody went back to an earlier version.
+//!
+//! The new list has another name. An earlier version reads its list before it refuses the ledger, and would take records
+//! that it does not know for damage.
+//!
+//! Nothing here looks at the folders, because a network share that hangs would keep the library from opening.
+
+use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::path::{Path, PathBuf};
+
+use kinfolio_catalog::{FileHash, FolderId};
+use kinfolio_common::files::{self, ignore_missing};
+use kinfolio_common::platform::path_from_bytes;
+use kinfolio_core::error::{IoContext, Result};
+use kinfolio_core::folder::files::AppendLog;
+use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::lifecycle::location;
+use kinfolio_core::stores::in_place::journal::{
+    self, StoredFile, StoredFolder, StoredRecord, path_bytes,
+};
+use kinfolio_core::stores::in_place::{Mark, PathKey};
+use kinfolio_stores::FileState;
+use serde::Deserialize;
+
+use super::old_files;
+
+const OLD_LOG: &str = "in-place.log";
+
+type Id = [u8; 32];
+
+pub(super) fn convert(layout: &Layout) -> Result<()> {
+    if let Some(records) = unconverted(layout)? {
+        let mut log = AppendLog::open(layout.in_place(), |_| {}, || Ok(()))?;
+        log.replace(records.iter().map(StoredRecord::encode))?;
+    }
+    // The entry in `spare` says that a list has existed. So a list that was lost before the update is still reported.
+    let spare = old_files::spare(layout, OLD_LOG);
+    let renamed = files::rename(&spare, old_files::spare(layout, "files-in-place.log"));
+    ignore_missing(renamed).doing("rename", &spare)?;
+    old_files::remove(layout, OLD_LOG)
+}
+
+/// As [`journal::connected_paths`], whether or not the library is migrated. This writes nothing.
+pub(crate) fn connected_paths(layout: &Layout) -> Result<HashMap<FileHash, PathBuf>> {
+    match unconverted(layout)? {
+        Some(records) => Ok(journal::connected_paths_of(records)),
+        None => journal::connected_paths(layout),
+    }
+}
+
+/// Checks that the old list has no file inside the library's folder, which a move would take along.
+pub(crate) fn expect_movable(layout: &Layout) -> Result<()> {
+    let Some(records) = unconverted(layout)? else {
+        return Ok(());
+    };
+    location::expect_outside(layout, journal::connected_paths_of(records).into_values())
+}
+
+/// The records of the old log in today's form. `None` if there is none, or if the new log has taken its place.
+fn unconverted(layout: &Layout) -> Result<Option<Vec<StoredRecord>>> {
+    let path = layout.root().join(OLD_LOG);
+    if !path.exists() || layout.in_place().exists() {
+        return Ok(None);
+    }
+    let mut conversion = Conversion::default();
+    AppendLog::read(&path, |record| {
+        if conversion.take(record).is_none() {
+            tracing::warn!(
+                "a record of a file in place cannot be read; the ledger still lists its photo"
+            );
+        }
+    })?;
+    Ok(Some(conversion.finish(journal::written_ms(&path))))
+}
+
+/// The start of an old record. Postcard encodes a variant by its position.
+#[derive(Deserialize)]
+enum Head {
+    /// In 0.5 a [`StoredFolder`] follows.
+    Folder(Vec<u8>),
+    /// In 0.5 its folder, the number of names of its path inside that folder, and its [`Mark`] follow.
+    File(OldFile),
+    /// Only 0.3 and 0.4 wrote this.
+    Forgotten(Id),
+    Released(Id, PathKey),
+    Duplicate(Id, PathKey),
+    /// In 0.5 the new path follows, as an option.
+    Moved(Id, Vec<u8>),
+    MoveRecorded(Id),
+    FolderRemoved(FolderId),
+    FileRemoved(Id, FolderId, Vec<u8>),
+}
+
+#[derive(Deserialize)]
+struct OldFile {
+    id: Id,
+    path: Vec<u8>,
+    key: PathKey,
+    disk_root: Option<Vec<u8>>,
+    state: FileState,
+    is_trusted: bool,
+}
+
+impl OldFile {
+    /// Today's record, for a file at `path` in the folder with this id at `top`.
+    fn in_folder(self, path: &Path, folder: FolderId, top: &Path, mark: Mark) -> StoredFile {
+        StoredFile {
+            id: self.id,
+            folder,
+            folder_path: path_bytes(top),
+            disk_root: self.disk_root.unwrap_or_default(),
+            inside: path_bytes(path.strip_prefix(top).unwrap_or(path)),
+            key: self.key,
+            state: self.state,
+            is_trusted: self.is_trusted,
+            mark,
+        }
+    }
+}
+
+/// What was read of the old log so far.
+#[derive(Default)]
+struct Conversion {
+    records: Vec<StoredRecord>,
+    /// The path and the disk's root of each folder in `records`.
+    folders: BTreeMap<FolderId, (Vec<u8>, Vec<u8>)>,
+    /// Each file that `records` has listed for an original, as its folder and its path in that.
+    listed: HashMap<Id, Vec<(FolderId, Vec<u8>)>>,
+    /// The folders that 0.3 and 0.4 searched.
+    searched: BTreeSet<PathBuf>,
+    /// The files of 0.3 and 0.4, each with its position in the log.
+    unassigned: HashMap<Id, (usize, OldFile)>,
+    /// The first path of each file that 0.3 or 0.4 has seen move.
+    moved_from: BTreeMap<Id, Vec<u8>>,
+    position: usize,
+}
+
+impl Conversion {
+    /// Reads one record. `None` if it cannot be decoded.
+    fn take(&mut self, record: &[u8]) -> Option<()> {
+        let (head, rest) = postcard::take_from_bytes(record).ok()?;
+        self.position += 1;
+        match head {
+            Head::Folder(path) if rest.is_empty() => self.searched.extend(path_from_bytes(path)),
+            Head::Folder(path) => {
+                let folder: StoredFolder = postcard::from_bytes(rest).ok()?;
+                let place = (path.clone(), folder.disk_root.clone());
+                self.folders.insert(folder.id, place);
+                self.records.push(StoredRecord::Folder(path, folder));
+            }
+            Head::File(file) if rest.is_empty() => {
+                // In those versions an original has only one file, so this file replaces all others.
+                self.forget(file.id);
+                self.unassigned.insert(file.id, (self.position, file));
+            }
+            Head::File(file) => {
+                let (folder, depth, mark) = postcard::from_bytes(rest).ok()?;
+                let path = path_from_bytes(file.path.clone())?;
+                let file = file.in_folder(&path, folder, path.ancestors().nth(depth)?, mark);
+                self.unassigned.remove(&file.id);
+                let listed = self.listed.entry(file.id).or_default();
+                listed.push((folder, file.inside.clone()));
+                self.records.push(StoredRecord::File(file));
+            }
+            Head::Forgotten(id) => {
+                self.forget(id);
+                self.moved_from.remove(&id);
+            }
+            Head::Released(id, key) => {
+                self.unassigned.remove(&id);
+                self.records.push(StoredRecord::Released(id, key));
+            }
+            Head::Duplicate(id, key) => self.records.push(StoredRecord::Known(id, key)),
+            Head::Moved(id, from) if rest.is_empty() => {
+                self.moved_from.entry(id).or_insert(from);
+            }
+            Head::Moved(id, from) => {
+                let to = postcard::from_bytes(rest).ok()?;
+                self.records.push(StoredRecord::Moved(id, from, to));
+            }
+            Head::MoveRecorded(id) => {
+                if self.moved_from.remove(&id).is_none() {
+                    self.records.push(StoredRecord::MoveRecorded(id));
+                }
+            }
+            Head::FolderRemoved(id) => {
+                self.folders.remove(&id);
+                self.records.push(StoredRecord::FolderRemoved(id));
+            }
+            Head::FileRemoved(id, folder, inside) => {
+                self.unassigned.remove(&id);
+                self.records
+                    .push(StoredRecord::FileRemoved(id, folder, inside));
+            }
+        }
+        Some(())
+    }
+
+    /// Removes all files of an original.
+    fn forget(&mut self, id: Id) {
+        self.unassigned.remove(&id);
+        for (folder, inside) in self.listed.remove(&id).unwrap_or_default() {
+            self.records
+                .push(StoredRecord::FileRemoved(id, folder, inside));
+        }
+    }
+
+    /// Puts each file of 0.3 and 0.4 into a folder on its own disk. A new folder counts as last seen at `seen_ms`.
+    fn finish(mut self, seen_ms: i64) -> Vec<StoredRecord> {
+        // Keep the order of the log, so that the latest of several versions at one path wins.
+        let mut files = Vec::from_iter(self.unassigned.into_values());
+        files.sort_by_key(|(position, _)| *position);
+        let by_place = self.folders.into_iter().map(|(id, place)| (place, id));
+        let mut by_place = HashMap::<_, _>::from_iter(by_place);
+        for (_, file) in files {
+            let path = path_from_bytes(file.path.clone()).unwrap_or_default();
+            let disk_root = file.disk_root.clone().and_then(path_from_bytes);
+            let disk_root = disk_root.unwrap_or_default();
+            let Some(top) = top_of(&path, &disk_root, &self.searched) else {
+                continue;
+            };
+            let place = (path_bytes(top), path_bytes(&disk_root));
+            let folder = *by_place.entry(place).or_insert_with(|| {
+                let new = StoredFolder::reconstructed(top, disk_root, seen_ms);
+                let id = new.id;
+                self.records
+                    .push(StoredRecord::Folder(path_bytes(top), new));
+                id
+            });
+            if let Some(from) = self.moved_from.remove(&file.id) {
+                let to = Some(file.path.clone());
+                self.records.push(StoredRecord::Moved(file.id, from, to));
+            }
+            let file = file.in_folder(&path, folder, top, Mark::Listed);
+            self.records.push(StoredRecord::File(file));
+        }
+        self.records
+    }
+}
+
+/// The path of the folder that a file gets: the outermost searched folder that contains it, or else the file's own
+/// directory. If the file is on a disk that is mounted inside that folder, the result is the mount point.
+fn top_of<'a>(path: &'a Path, disk_root: &Path, searched: &BTreeSet<PathBuf>) -> Option<&'a Path> {
+    let above = || path.ancestors().skip(1);
+    let outermost = above()
+        .filter(|ancestor| searched.contains(*ancestor))
+        .last();
+    let top = outermost
+        .or(path.parent())
+        .filter(|top| top.is_absolute())?;
+    let mounted = above().find(|ancestor| *ancestor == disk_root && ancestor.starts_with(top));
+    Some(mounted.unwrap_or(top))
+}
