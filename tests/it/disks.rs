@@ -197,10 +197,6 @@ fn an_empty_mount_point_does_not_replace_a_disk_that_was_unplugged_before_the_fi
 #[test]
 fn the_other_pc_does_not_take_its_empty_mount_point_for_a_disk_that_was_just_chosen() {
     let [(home, first), (laptop, second)] = Household::two();
-    assert!(
-        home.json(["status"])["feature_level"].as_u64() > Some(2),
-        "both know each other's version"
-    );
     assert!(first.terminate().success() && second.terminate().success());
     let mount = home.folder("backup");
     fs::create_dir(&mount).unwrap();

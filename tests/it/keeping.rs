@@ -96,7 +96,6 @@ fn the_moves_of_two_devices_in_one_album_all_count() {
             let album = home.ask_node("/api/v1/albums/Book/photos");
             let shown = [0, 1, 2, 3, 4].map(|at| album["photos"][at]["id"].clone());
             assert_eq!(shown, order.map(|at| ids[at].as_str()));
-            assert!(home.json(["status"])["feature_level"].as_u64() > Some(2));
         }
     };
     let reorder = |node: &Node, moved: usize, before: usize| {

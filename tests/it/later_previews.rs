@@ -22,11 +22,6 @@ fn take(home: &Household, bytes: &[u8]) -> String {
 
 fn import(home: &Household) -> Ran {
     house::settle();
-    assert_eq!(
-        home.ask_node("/api/v1/ledger")["feature_level"],
-        5,
-        "the household has the newest level"
-    );
     home.run(["import", "--json", home.folder("card").to_str().unwrap()])
 }
 

@@ -447,8 +447,6 @@ fn only_the_files_that_ask_the_gate_write_to_the_ledger() {
         "features/backup/src/restore/gap.rs",
         // It refuses entries that are edits of the library.
         "library/src/ledger.rs",
-        // It writes only the feature level.
-        "state/core/src/writing/feature_level.rs",
     ];
     let crates = root().join("src-tauri/crates");
     let mut files = Vec::new();

@@ -52,10 +52,7 @@ fn system_a_device_of_another_version_is_reported_and_the_others_continue() {
     let mut words = three.node(0).ready.split_whitespace();
     let address = words.find_map(|word| word.strip_prefix("peer=")).unwrap();
     let address: SocketAddr = address.parse().unwrap();
-    let later = Protocol {
-        oldest: Protocol::OWN.newest + 1,
-        newest: Protocol::OWN.newest + 2,
-    };
+    let later = Protocol(Protocol::OWN.0 + 1);
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let told = runtime.block_on(async {
         let (heard, mut events) = tokio::sync::mpsc::channel(64);
@@ -75,7 +72,7 @@ fn system_a_device_of_another_version_is_reported_and_the_others_continue() {
                             ..theirs
                         };
                         links[0].send(&PeerMessage::Hello(hello)).unwrap();
-                        // The words of the first release do not say which one.
+                        // The other device's words need not say which one.
                         let refused = PeerMessage::Refused {
                             code: RefusalCode::Version,
                             detail: "update the older one".to_owned(),
@@ -108,8 +105,8 @@ fn system_a_device_of_another_version_is_reported_and_the_others_continue() {
     assert!(nas["trouble_said"]["sentence"].is_string(), "{nas}");
     assert!(nas["trouble_said"]["id"].is_string(), "{nas}");
     let shown = three.homes[0].run(["devices"]).succeeded().stdout;
-    let version = format!("(protocol {later} there, {} here)", Protocol::OWN);
-    assert!(shown.contains(&version), "{shown}");
+    assert!(shown.contains("update Kinfolio on this device"), "{shown}");
+    assert_eq!(three.ledger(0)["needs_update"], true);
     three
         .client(1)
         .wait_for_commit(&write(three.node(1), "meanwhile"));

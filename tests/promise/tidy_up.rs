@@ -119,10 +119,7 @@ impl World {
             }
             accepted(device.ask("POST", "/api/v1/tidy?share=yes", &answer))?;
             assert_eq!(self.record(at, first + photo)[field], value);
-            if card == "trips"
-                && own["count"] == 6
-                && device.ledger()["feature_level"].as_u64() >= Some(4)
-            {
+            if card == "trips" && own["count"] == 6 {
                 assert_eq!(self.record(at, first + photo)["place"], "Tuscany, Italy");
             }
             let author = device.id.clone();

@@ -3,6 +3,7 @@
   import { getConnection, getNotices } from '../app/parts';
   import type { TokenBody, TokenCreated } from '../backend/types';
   import Confirm from '../design/Confirm.svelte';
+  import OlderDevices from '../household/OlderDevices.svelte';
   import { t, texts } from '../i18n/i18n';
   import Row from '../settings/Row.svelte';
   import Section from '../settings/Section.svelte';
@@ -101,6 +102,7 @@
     onclose={() => (revoking = null)}
   >
     <p>{t('access.token.revoke.lead')}</p>
+    <OlderDevices />
   </Confirm>
 {/if}
 

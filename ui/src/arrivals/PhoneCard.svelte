@@ -5,6 +5,7 @@
   import Icon from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
   import '../household/card.css';
+  import OlderDevices from '../household/OlderDevices.svelte';
   import { t, texts } from '../i18n/i18n';
   import Fold from '../settings/Fold.svelte';
   import { lastSent, type Phone } from './phones';
@@ -67,6 +68,7 @@
     onclose={() => (removing = false)}
   >
     <p>{t('phones.revoke.lead')}</p>
+    <OlderDevices />
     {#if albums.length > 0}
       <p>{t('phones.revoke.links', { albums: texts.list(albums, 'conjunction') })}</p>
     {/if}

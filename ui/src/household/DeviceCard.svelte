@@ -225,7 +225,7 @@
       {#if member.outdated}<p class="trouble" role="status" data-testid="device-outdated">
           {t('device.outdated')}
         </p>{/if}
-      {#if member.trouble}
+      {#if member.trouble && !member.outdated}
         <p class="trouble" role="alert" dir="auto">{texts.trouble(member)}</p>
       {/if}
     </div>

@@ -83,9 +83,7 @@
       {#if ledger.bucket}<ul>{@render credentials()}</ul>{/if}
     {:else}
       <ul>
-        {#if steps.needs_key && steps.outdated.length > 0}
-          <li>{t('theft.key.outdated', { names: names(steps.outdated) })}</li>
-        {:else if steps.needs_key}
+        {#if steps.needs_key}
           {@render step(
             t(steps.device ? 'theft.key' : 'theft.key.again'),
             'theft-key',

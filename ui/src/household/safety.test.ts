@@ -124,13 +124,14 @@ describe('a removed device', () => {
     expect(remove).toHaveBeenCalledWith(deviceId(1), isOff, false);
   });
 
-  it('that was stolen leaves a list, in which the new key waits for updates', async () => {
+  it('that was stolen leaves a list, which cannot be closed before the key is replaced', async () => {
     const backend = await open();
-    const steps = { ...(await backend.theftSteps()), device: 'Laptop', needs_key: true, outdated: ['NAS'] };
+    const steps = { ...(await backend.theftSteps()), device: 'Laptop', needs_key: true };
     backend.theftSteps.mockResolvedValue(steps);
     await app.connection.status.refresh();
-    expect((await screen.findByTestId('theft')).textContent).toContain('NAS');
-    expect([screen.queryByTestId('theft-key'), screen.queryByTestId('theft-close')]).toEqual([null, null]);
+    expect((await screen.findByTestId('theft')).textContent).toContain('Laptop');
+    expect(screen.queryByTestId('theft-key')).not.toBeNull();
+    expect(screen.queryByTestId('theft-close')).toBeNull();
     backend.theftSteps.mockResolvedValue({ ...steps, needs_key: false });
     await app.connection.status.refresh();
     await click('theft-close');

@@ -1,5 +1,6 @@
 <script lang="ts">
   import type { Link } from '../backend/types';
+  import OlderDevices from '../household/OlderDevices.svelte';
   import { t, texts } from '../i18n/i18n';
 
   interface Props {
@@ -36,6 +37,7 @@
       </li>
     {/each}
   </ul>
+  <OlderDevices />
 {/if}
 
 <style>

@@ -3,7 +3,7 @@
 mod batches;
 
 use bytes::Bytes;
-use kinfolio_catalog::LibraryEdit;
+use kinfolio_catalog::{EditContext, LibraryEdit};
 use kinfolio_core::error::Result;
 use kinfolio_core::gate::{Cause, Gate, Share};
 use kinfolio_core::writing::submit::{Done, undoable_context};
@@ -30,7 +30,10 @@ impl Action {
             LibraryEdit::Change { photos, .. } | LibraryEdit::Found { photos, .. } => photos.len(),
             _ => 0,
         };
-        let context = crate::phones::named_in(undoable_context(), library.core(), library.phone)?;
+        let context = EditContext {
+            phone: library.phone,
+            ..undoable_context()
+        };
         let payloads = Vec::from_iter(edits.iter().map(|edit| edit.encode_on(context)));
         Ok(Self {
             cause: Box::pin(Gate::of(library.core()).ask(share, &payloads)).await?,

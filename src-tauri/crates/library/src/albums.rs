@@ -11,15 +11,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kinfolio_catalog::{
-    FeatureLevel, FileHash, LabelCount, LabelKind, LabelRename, PhotoFile, Revision,
-    SettingsChange, View, instant,
+    FileHash, LabelCount, LabelKind, LabelRename, PhotoFile, Revision, SettingsChange, View,
+    instant,
 };
 use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::gate::sent;
 use kinfolio_core::reading::query::{self, Found, QueryError};
 use kinfolio_core::reading::{labels, photo};
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::CommitState;
 use parking_lot::Mutex;
 use tokio::time::Instant;
@@ -188,7 +187,6 @@ pub(crate) async fn write(
     name: &str,
     settings: Vec<AlbumSetting>,
 ) -> Result<CommitState> {
-    feature_level::need(library.core(), FeatureLevel::ALBUM_SETTINGS).await?;
     let albums = settings
         .into_iter()
         .map(|setting| (name.to_owned(), setting))
@@ -204,7 +202,7 @@ pub(crate) async fn write(
 /// order among each other.
 ///
 /// # Errors
-/// The album is unknown, a device needs an update, or the ledger cannot write.
+/// The album is unknown, or the ledger cannot write.
 pub async fn reorder(
     library: &Library,
     name: &str,
@@ -232,11 +230,11 @@ pub async fn reorder(
     let was_manual = settings(library)?
         .get(&name)
         .is_some_and(|album| album.order == AlbumOrder::Manual);
-    let mut changed = vec![AlbumSetting::Order(AlbumOrder::Manual)];
-    if feature_level::level(library.core())? >= FeatureLevel::ALBUM_MOVES {
-        changed.push(AlbumSetting::Moved { photos, was_manual });
-    }
-    changed.push(AlbumSetting::Sequence(sequence));
+    let changed = vec![
+        AlbumSetting::Order(AlbumOrder::Manual),
+        AlbumSetting::Moved { photos, was_manual },
+        AlbumSetting::Sequence(sequence),
+    ];
     write(library, &name, changed).await
 }
 

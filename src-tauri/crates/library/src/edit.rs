@@ -8,7 +8,6 @@ use kinfolio_core::gate::Gate;
 use kinfolio_core::reading::labels;
 use kinfolio_core::reading::selection::selected;
 use kinfolio_core::reading::whole_photos::SelectedFiles;
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::changes;
 
 use crate::action::Action;
@@ -36,7 +35,6 @@ pub async fn apply(
     let change = change.checked()?;
     let change = fields::checked(library, change)?;
     let change = as_known(library.core(), change).await?;
-    feature_level::need(library.core(), change.level()).await?;
     let SelectedFiles { files, count } = affected(library, selection, &change).await?;
     let files = library
         .core()
@@ -65,7 +63,7 @@ pub async fn apply(
 /// Changes settings of an album.
 ///
 /// # Errors
-/// The album or the cover is unknown, a value is not valid, a link would show more, a device needs an update, or the
+/// The album or the cover is unknown, a value is not valid, a link would show more, or the
 /// ledger cannot write.
 pub async fn album(
     library: &Library,

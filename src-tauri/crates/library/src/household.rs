@@ -7,6 +7,7 @@ mod settings;
 pub mod theft;
 mod voter;
 
+use std::cmp::Ordering;
 use std::io;
 use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::Path;
@@ -17,7 +18,7 @@ use kinfolio_core::error::{LibraryError, Result, node_error};
 use kinfolio_core::lifecycle::founding::check_name;
 use kinfolio_core::projection::rebuilding::Reporter;
 use kinfolio_core::writing::submit::CommitState;
-use kinfolio_core::writing::{feature_level, wrong_clock};
+use kinfolio_core::writing::wrong_clock;
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{
     Admission, Change, DeviceId, EditState, Invitation, InvitationId, InvitationState,
@@ -81,10 +82,8 @@ pub struct Device {
     /// How many of them have exactly one other copy, on a device or in the backup. `None` for the
     /// backup.
     pub paired: Option<u64>,
-    /// Whether it runs an older version of Kinfolio than this device.
+    /// Whether it runs an older version of Kinfolio than this device, or was not started since its update.
     pub outdated: bool,
-    /// Whether its version is not known to hide photos.
-    pub shows_hidden: bool,
     /// Whether this is the local device and its clock is impossible.
     pub clock_wrong: bool,
     /// Why it does not have everything.
@@ -100,7 +99,7 @@ pub struct Device {
 /// # Errors
 /// The catalogue cannot be read.
 pub fn devices(library: &Library) -> Result<Vec<Device>> {
-    let levels = library.core().projection().catalog.snapshot()?.levels()?;
+    let versions = library.core().projection().view().member_versions()?;
     let here = library.core().device();
     let settings = settings(library.core());
     let counts = library.core().copies().counts.borrow().clone();
@@ -132,11 +131,9 @@ pub fn devices(library: &Library) -> Result<Vec<Device>> {
             behind: network::behind(&member, &members, own.as_deref()).filter(|_| belongs),
             address: network::entered_address(library, member.id),
             clock_wrong: clock_wrong && member.id == here,
-            shows_hidden: member.id != here
-                && member.role != Role::Bucket
-                && kinfolio_core::writing::purge_conflict::is_older(&levels, &member),
-            outdated: member.id != here
-                && feature_level::is_outdated(levels.announced_by(member.id), &member),
+            outdated: belongs
+                && member.id != here
+                && (member.version).map_or_else(|| versions.is_older(member.id), Ordering::is_lt),
             member,
         }
     };

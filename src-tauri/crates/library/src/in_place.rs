@@ -4,9 +4,7 @@ use std::collections::{HashMap, HashSet};
 use std::path::PathBuf;
 use std::time::Duration;
 
-use kinfolio_catalog::{
-    FeatureLevel, FileHash, FolderId, FolderRecord, FolderState, LibraryEdit, View,
-};
+use kinfolio_catalog::{FileHash, FolderId, FolderRecord, FolderState, LibraryEdit, View};
 use kinfolio_common::platform::Disk;
 use kinfolio_core::Core;
 use kinfolio_core::copies::safety::CopyHolders;
@@ -426,11 +424,7 @@ async fn carry_out<T: Send + 'static>(
 /// it comes before anything else is written.
 async fn continue_household(core: &Core) -> Result<()> {
     if !core.belongs() {
-        send(
-            core,
-            vec![LibraryEdit::Supports(FeatureLevel::NEWEST).encode()],
-        )
-        .await?;
+        send(core, vec![LibraryEdit::Nothing.encode()]).await?;
     }
     Ok(())
 }

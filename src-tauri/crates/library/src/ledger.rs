@@ -12,7 +12,6 @@ use kinfolio_core::folder::files::small_files::{self, LostFile};
 use kinfolio_core::projection::checkpoint::{self, CheckpointVerification};
 use kinfolio_core::projection::rebuilding;
 use kinfolio_core::tasks::power;
-use kinfolio_core::writing::feature_level::{self, Features};
 use kinfolio_core::writing::large_changes;
 use kinfolio_node::{
     Address, Block, ConsistencyProof, Edit, EditName, InclusionProof, Receipt, Status as NodeStatus,
@@ -65,8 +64,8 @@ pub struct Status {
     /// Originals that this device should hold but has not downloaded yet. `None` before the first
     /// search.
     pub coming: Option<u64>,
-    /// The household's feature level compared with this version's.
-    pub features: Features,
+    /// Number of edits that only a later version can read.
+    pub newer_edits: u64,
     /// Settings in `library.toml` that this version does not know.
     pub unknown_settings: Vec<String>,
     /// Originals that neither a device nor the backup is known to hold. `None` until they are
@@ -159,7 +158,7 @@ pub async fn status(library: &Library) -> Result<Status> {
         proving: checkpoint::proving(library.core()),
         changing: large_changes::progress(library.core()),
         indexing: rebuilding::index_progress(library.core()).await?,
-        features: feature_level::features(library.core()).await?,
+        newer_edits: library.core().read(|view| Ok(view.newer_edits()?)).await?,
         unknown_settings: library.core().settings().unknown.clone(),
         coming: library.core().copies().downloads.borrow().missing,
         safety: safety::counts(library.core()),

@@ -81,7 +81,6 @@ pub use kinfolio_core::outgoing;
 pub use kinfolio_core::projection::{checkpoint, rebuilding};
 pub use kinfolio_core::reading::{change_feed, file_names, query, whole_photos};
 pub use kinfolio_core::tasks::power;
-pub use kinfolio_core::writing::feature_level::Features;
 pub use kinfolio_core::writing::wrong_clock;
 pub use kinfolio_export as export;
 pub use kinfolio_formats::details::LibraryEntry;

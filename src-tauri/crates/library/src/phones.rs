@@ -10,10 +10,9 @@ use std::time::Duration;
 
 use kinfolio_access::{Credential, Grant, Scope, TokenHash, secrets, tokens};
 use kinfolio_catalog::settings::NamedToken;
-use kinfolio_catalog::{EditContext, FeatureLevel, FileHash, HistoryEntry, HistoryEvent, SenderId};
+use kinfolio_catalog::{EditContext, FileHash, HistoryEntry, HistoryEvent, SenderId};
 use kinfolio_core::Core;
 use kinfolio_core::error::{Code, LibraryError, Result};
-use kinfolio_core::writing::feature_level;
 use kinfolio_messages::Message;
 use parking_lot::Mutex;
 use tokio::time::sleep;
@@ -129,19 +128,6 @@ pub fn name_in_history(
     }
     let token = token(library, entry.phone?);
     Some(token.map(|token| token.name).unwrap_or_default())
-}
-
-/// Names a phone in the context of its edits, once all devices can read that.
-pub(crate) fn named_in(
-    context: EditContext,
-    core: &Core,
-    phone: Option<SenderId>,
-) -> Result<EditContext> {
-    let can_name = feature_level::level(core)? >= FeatureLevel::PHONES_IN_HISTORY;
-    Ok(EditContext {
-        phone: phone.filter(|_| can_name),
-        ..context
-    })
 }
 
 fn token(library: &Library, id: SenderId) -> Option<NamedToken> {

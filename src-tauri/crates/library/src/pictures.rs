@@ -7,14 +7,13 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use kinfolio_catalog::{
-    Adjustments, AdjustmentsError, Crop, FeatureLevel, FileHash, PhotoChange, PhotoFile, Tone, View,
+    Adjustments, AdjustmentsError, Crop, FileHash, PhotoChange, PhotoFile, Tone, View,
 };
 use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::gate::Share;
 use kinfolio_core::reading::selection::{Selection, resolve};
 use kinfolio_core::reading::whole_photos::SelectedFiles;
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{Done, changes};
 use kinfolio_messages::Message;
 use kinfolio_pixels::preview;
@@ -72,14 +71,13 @@ pub(crate) async fn adjustable(
 /// once.
 ///
 /// # Errors
-/// A photo is unknown, the query is invalid, a device needs an update, or the ledger cannot write.
+/// A photo is unknown, the query is invalid, or the ledger cannot write.
 pub async fn rotate(
     library: &Library,
     selection: Selection,
     turns: u8,
     share: Share,
 ) -> Result<Done> {
-    feature_level::need(library.core(), FeatureLevel::ADJUSTMENTS).await?;
     // Two rotations at the same time would begin from the same values.
     let _alone = library.core().writing().exclusive().await;
     let turned = pictures(library, selection, move |photo| {
@@ -97,7 +95,6 @@ pub async fn rotate(
             adjustments: Some(adjustments),
             ..PhotoChange::default()
         };
-        feature_level::need(library.core(), change.level()).await?;
         edits.extend(changes(&files, &change));
     }
     let action = Action::allowed(library, edits, share).await?;

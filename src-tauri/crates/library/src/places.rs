@@ -4,11 +4,10 @@
 //! sends the event `photos` without ids, and `/changes` does not list the photos there.
 
 use kinfolio_catalog::own_place::OWN_PLACES_MAX;
-use kinfolio_catalog::{FeatureLevel, LibraryEdit, OwnPlace, PlaceChange};
+use kinfolio_catalog::{LibraryEdit, OwnPlace, PlaceChange};
 use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::reading::query;
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::CommitState;
 use kinfolio_search::folded;
 pub use kinfolio_search::spots::Spot;
@@ -44,7 +43,7 @@ pub async fn offers(core: &Core) -> Result<Vec<Spot>> {
 /// Makes, changes or removes an own place. One undo reverts it.
 ///
 /// # Errors
-/// The place is unknown or not valid, its name is taken, a device needs an update, or the ledger cannot write.
+/// The place is unknown or not valid, its name is taken, or the ledger cannot write.
 pub async fn change(library: &Library, change: PlaceChange) -> Result<CommitState> {
     let change = change.checked()?;
     let mut others = list(library.core()).await?;
@@ -64,7 +63,6 @@ pub async fn change(library: &Library, change: PlaceChange) -> Result<CommitStat
     {
         return Err(EditError::PlaceTaken { name }.into());
     }
-    feature_level::need(library.core(), FeatureLevel::OWN_PLACES).await?;
     // Links leave out what an album gains by that, until somebody has reviewed it.
     let action = Action::allowed(library, vec![LibraryEdit::Place(change)], Share::Yes).await?;
     Ok(action.write(library, 0).await?.settled)

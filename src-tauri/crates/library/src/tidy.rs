@@ -3,10 +3,9 @@
 use std::collections::{BTreeMap, HashSet};
 use std::sync::Arc;
 
-use kinfolio_catalog::{Answer, FeatureLevel, FileHash, LabelKind, LibraryEdit, PhotoChange, View};
+use kinfolio_catalog::{Answer, FileHash, LabelKind, LibraryEdit, PhotoChange, View};
 use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::{Code, FeatureError, Result};
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{Done, PHOTOS_PER_PAYLOAD};
 
 pub use kinfolio_tidy::{Card, Days, Folder, Proposal, Reason, Step, version};
@@ -120,11 +119,10 @@ pub async fn proposals(
 /// Works out what a decision changes.
 ///
 /// # Errors
-/// [`TidyError::Changed`], a device needs an update, or the catalogue cannot be read.
+/// [`TidyError::Changed`], or the catalogue cannot be read.
 pub async fn plan(library: &Library, mut decision: Decision) -> Result<Plan> {
     let name = decision.name.map(|name| LabelKind::Albums.label(&name));
     decision.name = name.transpose()?;
-    feature_level::need(library.core(), FeatureLevel::PROPOSALS).await?;
     let all = proposals(library, Some(decision.card), false).await?;
     let mut chosen = chosen(&all, decision.card, decision.seen.as_ref())?;
     // A busy day has only its date for a name, so it waits until somebody chooses it or nothing else is left.

@@ -9,7 +9,7 @@ mod redo;
 use std::collections::HashSet;
 
 use kinfolio_catalog::{
-    Action, ActionKind, ActionName, EditId, FileHash, LibraryEdit, PhotoChange, View,
+    Action, ActionKind, ActionName, EditContext, EditId, FileHash, LibraryEdit, PhotoChange, View,
 };
 use kinfolio_core::Core;
 use kinfolio_core::copies::copy_counts::CopyCounts;
@@ -74,7 +74,10 @@ pub async fn undo(library: &Library, share: Share) -> Result<Undone> {
     });
     let (idle, edits, action) = last.await?.ok_or(EditError::NothingToUndo)?;
     let _changing = large_changes::begin(library.core(), action.photos);
-    let context = crate::phones::named_in(edit_context(), library.core(), library.phone)?;
+    let context = EditContext {
+        phone: library.phone,
+        ..edit_context()
+    };
     let undoing = |name| LibraryEdit::Undo(name).encode_on(context);
     // The actions that changed nothing count too: a second move to the trash keeps the photo there.
     let mut payloads = Vec::from_iter(idle.into_iter().chain([action.name]).map(undoing));

@@ -1,14 +1,12 @@
 //! The versions of a photo, and what people decide about them.
 
 use kinfolio_catalog::{
-    Answer, FeatureLevel, FileHash, LibraryEdit, PhotoChange, PhotoFile, PictureEdit, VersionStep,
-    View,
+    Answer, FileHash, LibraryEdit, PhotoChange, PhotoFile, PictureEdit, VersionStep, View,
 };
 use kinfolio_core::Core;
 use kinfolio_core::copies::substitutes::is_within_reach;
 use kinfolio_core::error::{Code, FeatureError, LibraryError, Result};
 use kinfolio_core::gate::Share;
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::Done;
 use kinfolio_tidy::Card;
 
@@ -102,7 +100,7 @@ fn listed(core: &Core, view: &View, id: FileHash) -> Result<Vec<Version>> {
 /// Records a choice as one action.
 ///
 /// # Errors
-/// [`VersionError`], a link would show more, a device needs an update, or the ledger cannot write.
+/// [`VersionError`], a link would show more, or the ledger cannot write.
 pub async fn choose(library: &Library, id: FileHash, choice: Choice, share: Share) -> Result<Done> {
     let all = list(library, id).await?;
     let own = all
@@ -132,7 +130,6 @@ pub async fn choose(library: &Library, id: FileHash, choice: Choice, share: Shar
             }
         }
     });
-    feature_level::need(library.core(), FeatureLevel::EDITED_VERSIONS).await?;
     let photos = vec![id];
     let action =
         Action::allowed(library, vec![LibraryEdit::Change { photos, change }], share).await?;

@@ -136,7 +136,7 @@ limits! {
     IMMICH_ANSWER_BYTES_MAX: usize = 256 << 20;
 
     // Stored values. Edits in the ledger are decoded with these, so a lower one would make stored edits unreadable,
-    // and a higher one needs a feature level.
+    // and a higher one could give an effect to an edit that was skipped.
 
     /// Characters of a tag, an album or a person's name.
     LABEL_CHARS_MAX: usize = 200;

@@ -14,14 +14,13 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::{TryStreamExt, stream};
-use kinfolio_catalog::{FeatureLevel, SettingsChange};
+use kinfolio_catalog::SettingsChange;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::household::peers::FileKind;
 use kinfolio_core::household::settings::settings;
 use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::record_settings;
 use kinfolio_environment::{now_ms, random};
 use kinfolio_node::Node;
@@ -240,7 +239,6 @@ async fn announce(access: &Access) -> Result<()> {
     if !access.belongs() || access.node().status().members.len() < 2 {
         return Ok(());
     }
-    feature_level::need(access, FeatureLevel::TOKENS).await?;
     let change = SettingsChange {
         secrets_version: Some(u64::from_be_bytes(random())),
         ..SettingsChange::default()
@@ -266,7 +264,7 @@ impl Worker<Access> for Fetching {
         let status = access.node().status();
         let members = status.members.iter().filter(|member| {
             let is_other_device = member.id != status.device.id && member.role != Role::Bucket;
-            is_other_device && member.reachable && !member.first_release
+            is_other_device && member.reachable
         });
         let members: Vec<DeviceId> = members.map(|member| member.id).collect();
         let interval = if status.quorum || members.is_empty() {

@@ -10,9 +10,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kinfolio_catalog::settings::{NamedToken, TOKENS_MAX, TokenChanges, is_token_name};
-use kinfolio_catalog::{FeatureLevel, Revision, SettingsChange, Span};
+use kinfolio_catalog::{Revision, SettingsChange, Span};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::CommitState;
 use kinfolio_core::writing::submit::record_settings;
 use kinfolio_environment::{now_ms, random};
@@ -130,7 +129,7 @@ pub fn list(access: &Access) -> Result<Vec<Listed>> {
 /// Creates a token of 256 random bits, and returns its text and its entry in the list. The text cannot be recovered
 /// later.
 /// # Errors
-/// The name is invalid or taken, there are too many tokens, a device needs an update, or the ledger cannot be written.
+/// The name is invalid or taken, there are too many tokens, or the ledger cannot be written.
 pub async fn create(
     access: &Access,
     name: &str,
@@ -151,11 +150,6 @@ pub async fn create(
         let max = TOKENS_MAX;
         return Err(LibraryError::TooMany { what, max }.into());
     }
-    let level = match scope {
-        Scope::Family => FeatureLevel::FAMILY_PHONES,
-        _ => FeatureLevel::TOKENS,
-    };
-    feature_level::need(access, level).await?;
     let secret = format!("{PREFIX}{}", hex::encode(random::<32>()));
     let created_ms = now_ms();
     let token = NamedToken {

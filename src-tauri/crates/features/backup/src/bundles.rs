@@ -9,8 +9,9 @@
 //! device that has those edits uploads them again.
 
 mod gone;
+mod older;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use bytes::Bytes;
@@ -51,6 +52,7 @@ pub(crate) struct Bundles {
     branch_count: usize,
     /// Each bundle, and what reading it has shown.
     listing: Listing<BundleFile>,
+    older: older::OlderAuthors,
 }
 
 /// Lets the core's [`pending::take`] read bundles from a backup.
@@ -121,16 +123,10 @@ impl Bundles {
         if !self.is_current(store) {
             self.opening = Some((store.opening(), Instant::now()));
         }
-        let authors: BTreeSet<_> = self
-            .listing
-            .keys()
-            .map(|(range, _)| range.author.device)
-            .collect();
-        let outdated = pending::outdated_voter(backup, &authors)?;
-        let this_device = backup.device();
-        // While a voter runs an outdated version, no new edits of other devices are taken.
+        self.older.update(backup, store, &self.listing).await?;
+        let older = &self.older;
         let is_wanted = |range: &EditRange, holding| {
-            outdated.is_none() || range.author.device == this_device || holding != Holding::Missing
+            holding != Holding::Missing || !older.contains(range.author.device)
         };
         let source = &StoredBundles(store);
         let mut is_new = pending::take(
@@ -263,17 +259,13 @@ impl Bundles {
                 String::as_str,
             )
         };
-        let authors = self
-            .listing
-            .keys()
-            .map(|(range, _)| range.author.device)
-            .collect();
-        let outdated = pending::outdated_voter(backup, &authors)?;
         let covered = self.covered();
         let unused = self
             .listing
             .iter()
-            .filter(|((range, _), finding)| **finding != Finding::Late && !covered.has(range));
+            .filter(|((range, _), finding)| **finding != Finding::Late && !covered.has(range))
+            // The status asks for the update of such a device anyway.
+            .filter(|((range, _), _)| !self.older.contains(range.author.device));
         // A refused bundle is reported first, because it is the reason why the open bundles wait.
         let trouble = unused
             .min_by_key(|(_, finding)| **finding == Finding::Open)
@@ -281,7 +273,7 @@ impl Bundles {
                 let is_removed = !self.members.contains(&range.author.device)
                     && names.contains_key(&range.author.device);
                 let name = name(range);
-                let why = why_unused(*finding, outdated.as_deref(), is_removed)?;
+                let why = why_unused(*finding, is_removed)?;
                 let unused = about_device(messages::BUNDLE_UNUSED, name);
                 Some(
                     unused
@@ -299,9 +291,8 @@ impl Bundles {
     }
 }
 
-/// Why a bundle is not used, and the remedy. `outdated` names a voter that needs an update. `is_removed` says that the
-/// author is no member any more.
-fn why_unused(finding: Finding, outdated: Option<&str>, is_removed: bool) -> Option<Message> {
+/// Why a bundle is not used, and the remedy. `is_removed` says that the author is no member any more.
+fn why_unused(finding: Finding, is_removed: bool) -> Option<Message> {
     Some(match finding {
         Finding::Refused(error) => {
             let advice = match error {
@@ -311,10 +302,7 @@ fn why_unused(finding: Finding, outdated: Option<&str>, is_removed: bool) -> Opt
             };
             advice.with_part("why", why_refused(error))
         }
-        Finding::Open => match outdated {
-            Some(name) => messages::UPDATE_THERE.with("name", name),
-            None => messages::EARLIER_MISSING.into(),
-        },
+        Finding::Open => messages::EARLIER_MISSING.into(),
         Finding::Good | Finding::Late => return None,
     })
 }

@@ -18,7 +18,7 @@ use std::time::Duration;
 use futures_util::{StreamExt, stream};
 use kinfolio_backup_branches::{as_store_error, store_error};
 use kinfolio_backup_store::{BackupStore, BackupStoreError, Inventory, OriginalId, RemarkKind};
-use kinfolio_catalog::{BackupFolder, Cursor, FeatureLevel, FileHash, LibraryEdit};
+use kinfolio_catalog::{BackupFolder, Cursor, FileHash, LibraryEdit};
 use kinfolio_common::files;
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::error::{IoContext, Result};
@@ -284,12 +284,10 @@ async fn record_disk(backup: &Backup, name: &str) -> Result<()> {
     record_folder(backup, found).await
 }
 
-/// Records this device's backup folder, unless the ledger has it already or the household's feature level does not
-/// allow this kind of edit yet.
+/// Records this device's backup folder, unless the ledger has it already.
 pub(crate) async fn record_folder(backup: &Backup, found: BackupFolder) -> Result<()> {
     let view = backup.projection().view();
-    let is_new = view.levels()?.level() >= FeatureLevel::BACKUP_FOLDERS
-        && view.backup_folders()?.get(&backup.device().0) != Some(&found);
+    let is_new = view.backup_folders()?.get(&backup.device().0) != Some(&found);
     drop(view);
     if is_new {
         send(backup, vec![LibraryEdit::BackupFound(found).encode()]).await?;

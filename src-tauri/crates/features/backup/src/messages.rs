@@ -20,7 +20,6 @@ kinfolio_messages::messages! {
     IMPORT_AGAIN = "backup.import_again", "{why}: that device is removed, so import its last photos again from where they came";
     STORE_AGAIN = "backup.store_again", "{why}: switch that device on with the backup connected, so that it stores them again";
     EARLIER_MISSING = "backup.earlier_missing", "earlier changes are missing there: switch that device on with the backup connected";
-    UPDATE_THERE = "backup.update_there", "{name} runs an older version of Kinfolio: update it there";
     CHANGES_INCOMPLETE = "backup.changes_incomplete", "some changes from {name} build on earlier ones that the backup lacks, so photos or edits may be missing";
     BRANCH_LIST_LOST = "backup.branch_list_lost", "the file {file} of the backup, which lists a branch of the ledger, is missing or damaged";
     UNLISTED_SEGMENT = "backup.unlisted_segment", "the backup has a part of the ledger to which no other file leads";

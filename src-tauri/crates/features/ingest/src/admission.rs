@@ -63,8 +63,6 @@ pub(crate) struct Admission {
     pub(crate) written: Written,
     /// Caches [`crate::versions::hidden_shots`]. `None` until a file needs them.
     hidden_shots: Option<HashSet<(String, i64)>>,
-    /// Whether [`record::announce_level`] was called for an earlier file.
-    has_announced: bool,
 }
 
 /// What became of a file.
@@ -113,7 +111,6 @@ impl Admission {
             details: UnwrittenDetails::default(),
             written: Written::default(),
             hidden_shots: None,
-            has_announced: false,
         }
     }
 

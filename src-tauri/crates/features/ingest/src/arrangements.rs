@@ -7,9 +7,9 @@
 use std::collections::{BTreeMap, HashSet};
 
 use kinfolio_catalog::album::{AlbumOrder, AlbumSetting, SEQUENCE_MAX};
-use kinfolio_catalog::{FeatureLevel, FileHash, LabelKind, SettingsChange, View};
+use kinfolio_catalog::{FileHash, LabelKind, SettingsChange, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::writing::{feature_level, submit};
+use kinfolio_core::writing::submit;
 use kinfolio_formats::details::AlbumMembership;
 
 use crate::Ingest;
@@ -58,7 +58,7 @@ impl Arrangements {
 
     /// Records the settings that the albums lack. The photos must be recorded already.
     pub(crate) async fn write(self, ingest: &Ingest) -> Result<()> {
-        if self.0.is_empty() || feature_level::level(ingest)? < FeatureLevel::ALBUM_SETTINGS {
+        if self.0.is_empty() {
             return Ok(());
         }
         for change in ingest.read(move |view| self.changes(view)).await? {

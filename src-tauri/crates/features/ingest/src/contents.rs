@@ -7,14 +7,11 @@
 
 use std::time::Duration;
 
-use kinfolio_catalog::{
-    Contents, FeatureLevel, FileHash, Height, Kind, LibraryEdit, PhotoFile, View, version,
-};
+use kinfolio_catalog::{Contents, FileHash, Height, Kind, LibraryEdit, PhotoFile, View, version};
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::earlier_values::Past;
 use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::send;
 use kinfolio_stores::read_contents;
 use tokio::time::{Instant, sleep};
@@ -47,7 +44,7 @@ impl Worker<Ingest> for ReadingContents {
     const COLLECT: Duration = Duration::from_secs(1);
 
     async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
-        if !ingest.may_record() || feature_level::level(ingest)? < FeatureLevel::VERSIONS {
+        if !ingest.may_record() {
             return Ok(Next::Change);
         }
         if self
@@ -63,7 +60,7 @@ impl Worker<Ingest> for ReadingContents {
             self.has_read_in_place = true;
             ingest.tasks().after_first_photos().await;
         }
-        let ahead = devices_ahead(ingest)?;
+        let ahead = devices_ahead(ingest);
         let done = self.done;
         let page = ingest.read(move |view| {
             let (ids, height) = view.snapshot().changed_since(done, PAGE)?;

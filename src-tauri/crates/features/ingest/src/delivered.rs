@@ -7,13 +7,10 @@
 //!
 //! Admission calls [`record`] for duplicates, and so do the routes by which phones ask whether a photo is known.
 
-use kinfolio_catalog::{
-    FeatureLevel, FileHash, HistoryEvent, LibraryEdit, PhotoChange, SenderId, View,
-};
+use kinfolio_catalog::{FileHash, HistoryEvent, LibraryEdit, PhotoChange, SenderId, View};
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::labels;
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, edit_context, payloads, send};
 
 /// Records a further delivery of these photos, once for each, unless `sender` has uploaded the photo itself.
@@ -27,7 +24,6 @@ pub async fn record(core: &Core, sender: Option<SenderId>, ids: Vec<FileHash>) -
     if ids.is_empty() {
         return Ok(());
     }
-    let is_supported = feature_level::level(core)? >= FeatureLevel::WHOLE_PHOTOS;
     let look = core.read(move |view| {
         let mut new = Vec::new();
         let mut undone = Vec::new();
@@ -42,7 +38,7 @@ pub async fn record(core: &Core, sender: Option<SenderId>, ids: Vec<FileHash>) -
                 albums.extend(photo.albums);
             }
             let is_own = sender.map(|sender| view.is_from(sender, &id)).transpose()? == Some(true);
-            if is_supported && !is_own && !view.is_delivered_again(&id)? {
+            if !is_own && !view.is_delivered_again(&id)? {
                 new.push(id);
             }
         }

@@ -24,13 +24,12 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use futures_util::{StreamExt, stream};
-use kinfolio_catalog::{Drawing, FeatureLevel, FileHash, LibraryEdit, Placement};
+use kinfolio_catalog::{Drawing, FileHash, LibraryEdit, Placement};
 use kinfolio_core::error::{Code, Result, preview_error};
 use kinfolio_core::household::peers::within_reach;
 use kinfolio_core::household::settings;
 use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::send;
 use kinfolio_stores::{OriginalError, PreviewError, PreviewSize};
 use parking_lot::Mutex;
@@ -60,11 +59,8 @@ pub(crate) struct ViewedPhotos {
 
 /// Whether an import may record photos before their previews are drawn. A device that keeps only some originals may
 /// not, because it could drop an original before it has drawn the previews.
-pub(crate) fn may_defer(ingest: &Ingest) -> Result<bool> {
-    Ok(
-        feature_level::level(ingest)? >= FeatureLevel::LATER_PREVIEWS
-            && settings::placement(ingest) == Placement::All,
-    )
+pub(crate) fn may_defer(ingest: &Ingest) -> bool {
+    settings::placement(ingest) == Placement::All
 }
 
 /// Returns the small picture inside an undrawn photo that this device has added, and moves the photo to the front of

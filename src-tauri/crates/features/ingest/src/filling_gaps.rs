@@ -12,8 +12,7 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 use kinfolio_catalog::{
-    EditContext, FeatureLevel, FileHash, LabelKind, LibraryEdit, PhotoChange, PhotoFile, Position,
-    View,
+    EditContext, FileHash, LabelKind, LibraryEdit, PhotoChange, PhotoFile, Position, View,
 };
 use kinfolio_core::error::Result;
 use kinfolio_core::household::settings::settings;
@@ -181,16 +180,7 @@ impl MetadataMerger {
     /// Compares the collected details with the photos, and returns the edits for what is new.
     pub(crate) fn edits(self, view: &View, context: EditContext) -> Result<MergedEdits> {
         let mut merged = MergedEdits::default();
-        // Below `FOUND_VALUES` the ledger cannot store a differing value without applying it, so it is only reported.
-        let level = view.snapshot().levels()?.level();
-        let keeps_all = level >= FeatureLevel::FOUND_VALUES;
-        let edit = |photos, change| {
-            if keeps_all {
-                LibraryEdit::Found { photos, change }
-            } else {
-                LibraryEdit::Change { photos, change }
-            }
-        };
+        let edit = |photos, change| LibraryEdit::Found { photos, change };
         // Photos with equal changes share one edit. The key is the encoded change without any photos.
         let mut alike: BTreeMap<Bytes, (PhotoChange, Vec<FileHash>)> = BTreeMap::new();
         for (id, incoming) in self.waiting {
@@ -203,9 +193,8 @@ impl MetadataMerger {
                 asked,
             } in incoming
             {
-                change.title.take_if(|_| level < FeatureLevel::TITLES);
                 for (photos, change) in take_display_changes(view, &photo, &mut change)? {
-                    if change != PhotoChange::default() && level >= change.level() {
+                    if change != PhotoChange::default() {
                         merged
                             .edits
                             .push(LibraryEdit::Change { photos, change }.encode_on(context));
@@ -229,11 +218,7 @@ impl MetadataMerger {
                         messages: new_details.differing,
                     });
                 }
-                let change = if keeps_all {
-                    new_details.all
-                } else {
-                    new_details.fills
-                };
+                let change = new_details.all;
                 if change != PhotoChange::default() {
                     let key = edit(Vec::new(), change.clone()).encode();
                     let all = alike.entry(key).or_insert((change, Vec::new()));
@@ -296,7 +281,7 @@ fn merge_unless_conflicting(to: &mut PhotoChange, other: PhotoChange) -> Option<
 /// Takes the values out of `incoming` that say how a photo is shown, and returns them as changes with the files that
 /// each is for. A value that somebody has set before is dropped.
 ///
-/// The adjustments and the visibility become separate edits, because older devices skip an edit that hides or archives.
+/// The adjustments and the visibility become separate edits, because only the visibility is for all files of the photo.
 fn take_display_changes(
     view: &View,
     photo: &PhotoFile,

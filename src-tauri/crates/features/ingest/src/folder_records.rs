@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
-use kinfolio_catalog::{FeatureLevel, FolderRecord, FolderState, LibraryEdit, View};
+use kinfolio_catalog::{FolderRecord, FolderState, LibraryEdit, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::household::former_folders::{directory_hash, is_former, sort_into_folders};
 use kinfolio_core::stores::in_place::{Folder, Status};
@@ -57,7 +57,7 @@ fn edits(ingest: &Ingest, view: &View, have_files_moved: bool) -> Result<Vec<Byt
     if recorded.values().any(is_unlisted) {
         repair_list(ingest, view)?;
     }
-    if !ingest.may_record() || view.levels()?.level() < FeatureLevel::FOLDERS_IN_PLACE {
+    if !ingest.may_record() {
         return Ok(Vec::new());
     }
     let mut edits = Vec::new();

@@ -4,8 +4,7 @@
 //! *Folders* should list the photo in both. So admission collects the folders of duplicates here, and writes them at
 //! its end.
 //!
-//! Further folders, and dates from the names of folders, are recorded only from feature level 3 on. For photos that
-//! were imported earlier and for further folders, *Tidy up* proposes those dates.
+//! Only the first folder's name can date a photo at its import. For further folders, *Tidy up* proposes those dates.
 
 use std::collections::{BTreeMap, BTreeSet};
 

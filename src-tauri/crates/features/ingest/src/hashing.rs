@@ -49,7 +49,7 @@ impl Worker<Ingest> for Hashing {
         if !allows_phones(ingest) || !ingest.belongs() {
             return Ok(Next::Change);
         }
-        let ahead = devices_ahead(ingest)?;
+        let ahead = devices_ahead(ingest);
         if let Some((_, before)) = self
             .first_skipped
             .take_if(|(at, _)| ahead != self.ahead || at.elapsed() >= LONG_PAUSE)

@@ -1,20 +1,14 @@
 //! Builds the record that adds a new file to the ledger ([`PhotoAdded`]) from what the pipeline has read.
 //!
-//! Admission calls this module. A file can contain anything, so invalid labels and positions are left out here. What
-//! the household's feature level does not support is left out too, so that devices with an older release agree about
-//! the photo.
+//! Admission calls this module. A file can contain anything, so invalid labels and positions are left out here.
 
 use std::collections::BTreeMap;
 
 use kinfolio_catalog::{
-    Contents, FeatureLevel, FieldType, FileHash, ImportId, Kind, LabelKind, Metadata, PhotoAdded,
-    PhotoChange, Position, Taken, TakenSource, WallTime, version,
+    Contents, FieldType, FileHash, ImportId, Kind, LabelKind, Metadata, PhotoAdded, PhotoChange,
+    Position, Taken, TakenSource, WallTime, version,
 };
-use kinfolio_core::Core;
-use kinfolio_core::error::Result;
-use kinfolio_core::writing::feature_level;
 use kinfolio_formats::{Described, folder_name};
-use kinfolio_ingest_pipeline::Prepared;
 use kinfolio_search::folded;
 
 /// What is recorded about an original in addition to the file's own metadata.
@@ -35,25 +29,6 @@ pub(crate) struct ImportSource<'a> {
     pub(crate) albums: &'a [String],
     /// The household's custom fields.
     pub(crate) fields: &'a BTreeMap<String, FieldType>,
-    /// The household's feature level.
-    pub(crate) level: FeatureLevel,
-}
-
-/// Announces this device's feature level if the record of `file` depends on it, which a new library has not done yet.
-/// `is_first` says whether this is the first new file of its import.
-pub(crate) async fn announce_level(core: &Core, file: &Prepared, is_first: bool) -> Result<()> {
-    // Announcing waits if there is no quorum. A date from a folder's name is worth that wait, because all else that
-    // depends on the level is read again later.
-    let needed = match folder_date(&file.metadata, &file.folder) {
-        Some(_) => FeatureLevel::FOLDERS,
-        None if is_first && core.node().status().quorum => FeatureLevel::NEWEST,
-        None => return Ok(()),
-    };
-    if feature_level::level(core)? < needed {
-        // This fails if the household has older devices. The file is then recorded as they would record it.
-        let _ = feature_level::need(core, needed).await;
-    }
-    Ok(())
 }
 
 /// The record that adds an original to the library.
@@ -65,8 +40,7 @@ pub(crate) fn added(
     import_source: ImportSource<'_>,
 ) -> PhotoAdded {
     let taken = taken(&metadata, &import_source);
-    let has_versions = import_source.level >= FeatureLevel::VERSIONS;
-    let contents = metadata.contents.clone().filter(|_| has_versions);
+    let contents = metadata.contents.clone();
     PhotoAdded {
         id,
         import: import_source.import,
@@ -87,12 +61,6 @@ pub(crate) fn added(
             position: metadata
                 .position
                 .and_then(|place| Position::new(place.lat, place.lon)),
-            // Revision 0 makes `reread.rs` read the file again once all devices support that.
-            revision: if import_source.level >= FeatureLevel::READ_AGAIN {
-                metadata.revision
-            } else {
-                0
-            },
             ..metadata
         },
         tags: merge_labels(LabelKind::Tags, import_source.tags, &described.tags),
@@ -112,9 +80,7 @@ pub(crate) fn added(
 /// The capture time to record. A date in the folder's name is preferred to the file's modification time.
 fn taken(metadata: &Metadata, import_source: &ImportSource<'_>) -> Taken {
     let Taken { at, source } = metadata.taken;
-    if import_source.level >= FeatureLevel::FOLDERS
-        && let Some(named) = folder_date(metadata, &import_source.folder)
-    {
+    if let Some(named) = folder_date(metadata, &import_source.folder) {
         // A file time that agrees with the month is more exact.
         let agrees = named.precision == kinfolio_catalog::Precision::Month
             && named.possible_ms().contains(&at.wall_ms);

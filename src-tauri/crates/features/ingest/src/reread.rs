@@ -19,9 +19,7 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use jiff::tz::TimeZone;
-use kinfolio_catalog::{
-    DeviceId, EditContext, FeatureLevel, FileHash, LibraryEdit, READING_REVISION, View,
-};
+use kinfolio_catalog::{DeviceId, EditContext, FileHash, LibraryEdit, READING_REVISION, View};
 use kinfolio_core::error::{Result, preview_error};
 use kinfolio_core::household::settings;
 use kinfolio_core::reading::earlier_values::Past;
@@ -29,6 +27,7 @@ use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send, undoable_context};
 use kinfolio_environment::threads::block_in_place;
+use kinfolio_node::Role;
 use kinfolio_stores::{OriginalError, PreviewError, Recorded, read_again};
 use tokio::time::{Instant, sleep};
 
@@ -70,7 +69,7 @@ impl Worker<Ingest> for Rereading {
             Some(journal) => journal,
             none => none.insert(Journal::open(&ingest.layout().reread())?),
         };
-        let ahead = devices_ahead(ingest)?;
+        let ahead = devices_ahead(ingest);
         let after = self.after;
         let page = ingest.read(move |view| {
             let ids = view.snapshot().outdated(after, PAGE)?;
@@ -106,25 +105,18 @@ async fn is_ready(ingest: &Ingest) -> Result<bool> {
     if !ingest.belongs() || !ingest.node().status().quorum {
         return Ok(false);
     }
-    let look = ingest.read(|view| {
-        let snapshot = view.snapshot();
-        let is_supported = snapshot.levels()?.level() >= FeatureLevel::TITLES;
-        Ok(is_supported && !snapshot.outdated(None, 1)?.is_empty())
-    });
+    let look = ingest.read(|view| Ok(!view.snapshot().outdated(None, 1)?.is_empty()));
     look.await
 }
 
 /// The reachable devices with a lower id than this one. Each of them reads the originals that it holds, so this device
 /// need not.
-pub(crate) fn devices_ahead(ingest: &Ingest) -> Result<Vec<DeviceId>> {
+pub(crate) fn devices_ahead(ingest: &Ingest) -> Vec<DeviceId> {
     let here = ingest.device();
-    let levels = ingest.projection().catalog.snapshot()?.levels()?;
     let members = ingest.node().status().members.into_iter();
-    let ahead = members.filter(|member| {
-        let level = levels.announced_by(member.id);
-        member.reachable && member.id < here && level >= Some(FeatureLevel::TITLES)
-    });
-    Ok(ahead.map(|member| member.id).collect())
+    let ahead = members
+        .filter(|member| member.role != Role::Bucket && member.reachable && member.id < here);
+    ahead.map(|member| member.id).collect()
 }
 
 /// Those of the photos that this device has to read, because none of the devices `ahead` holds their originals. Photos

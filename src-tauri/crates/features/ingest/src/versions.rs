@@ -21,12 +21,6 @@
 //!   the trash, and is left out if that photo was purged.
 //! - In a watched folder, which includes a folder in place whose new photos are added automatically, a file with the
 //!   name and capture time of a hidden photo is hidden.
-//! - While the household's feature level is too low for a version, a changed file is a new photo that is hidden,
-//!   archived or trashed if the earlier photo is. A file with new metadata needs `FeatureLevel::VERSIONS`. A file with
-//!   an edited picture, or from a phone, needs `FeatureLevel::EDITED_VERSIONS`.
-//!
-//! The feature level waits only for voters. So an observer may still run a release that knows no versions, and that
-//! observer shows each version as a photo.
 //!
 //! A picture of one colour must also have the same capture time to be a version, unless it has stayed at its path and
 //! is not in a `DCIM` folder.

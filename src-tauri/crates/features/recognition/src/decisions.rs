@@ -8,13 +8,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinfolio_catalog::{
-    Area, FaceMark, FeatureLevel, FileHash, LabelKind, LabelRename, LibraryEdit, PhotoChange,
-    Verdict, View,
+    Area, FaceMark, FileHash, LabelKind, LabelRename, LibraryEdit, PhotoChange, Verdict, View,
 };
 use kinfolio_core::error::Result;
 use kinfolio_core::gate::{Gate, Share};
 use kinfolio_core::reading::labels;
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{Done, undoable_context, write};
 use kinfolio_environment::random;
 use kinfolio_vision::groups::{GroupId, Groups, Member};
@@ -66,7 +64,6 @@ pub async fn decide(
         let label = LabelKind::People.label(name)?;
         *name = labels::known(recognizer, LabelKind::People, label).await?;
     }
-    feature_level::need(recognizer, FeatureLevel::RECOGNITION).await?;
     // The edits depend on the current groups, so no other change may come between reading and writing.
     let _exclusive = recognizer.writing().exclusive().await;
     let groups = grouping::groups(recognizer).await?;

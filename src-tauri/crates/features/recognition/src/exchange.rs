@@ -187,9 +187,9 @@ impl Peers {
         if cursors.0 != jobs {
             cursors = Cursors(jobs.to_vec(), BTreeMap::new());
         }
-        // The backup has no findings, and neither has a device that still runs Kinfolio 0.1 (`first_release`).
+        // The backup has no findings.
         let is_peer = |member: &&kinfolio_node::MemberStatus| {
-            member.id != status.device.id && member.role != Role::Bucket && !member.first_release
+            member.id != status.device.id && member.role != Role::Bucket
         };
         let members: Vec<_> = status.members.iter().filter(is_peer).collect();
         self.peers

@@ -8,13 +8,11 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use kinfolio_catalog::people::Birthday;
 use kinfolio_catalog::{
-    Adjustments, Area, Crop, FeatureLevel, FileHash, LabelKind, PhotoFile, SettingsChange,
-    SettingsError, View,
+    Adjustments, Area, Crop, FileHash, LabelKind, PhotoFile, SettingsChange, SettingsError, View,
 };
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::household::settings;
 use kinfolio_core::reading::{labels, photo};
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{CommitState, record_settings};
 use kinfolio_pixels::preview;
 use kinfolio_stores::PreviewSize;
@@ -283,7 +281,6 @@ pub async fn set_birthday(
     {
         return Err(LibraryError::LabelUnknown { list, label });
     }
-    feature_level::need(recognizer, FeatureLevel::RECOGNITION).await?;
     record_settings(
         recognizer,
         SettingsChange {

@@ -3,10 +3,9 @@
 //! There are three switches, for faces, things and text. The switch for things also turns on scenes, the job behind
 //! searches by description.
 
+use kinfolio_catalog::SettingsChange;
 use kinfolio_catalog::people::{Recognition, RecognitionChange};
-use kinfolio_catalog::{FeatureLevel, SettingsChange};
 use kinfolio_core::error::Result;
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::CommitState;
 use kinfolio_core::writing::submit::record_settings;
 use kinfolio_vision::Job;
@@ -38,12 +37,11 @@ pub(crate) fn jobs(on: Recognition) -> Vec<Job> {
 /// Switches kinds of recognition on or off for the household. Each device deletes the findings of those that are off.
 ///
 /// # Errors
-/// The change is empty, other devices need an update, or the ledger cannot write.
+/// The change is empty, or the ledger cannot write.
 pub async fn switch(
     recognizer: &Recognizer,
     recognition: RecognitionChange,
 ) -> Result<CommitState> {
-    feature_level::need(recognizer, FeatureLevel::RECOGNITION).await?;
     let state = record_settings(
         recognizer,
         SettingsChange {

@@ -58,7 +58,7 @@ use std::panic::resume_unwind;
 use std::sync::Arc;
 
 use jiff::civil::Date;
-use kinfolio_catalog::{FeatureLevel, FileHash, PictureEdit, View};
+use kinfolio_catalog::{FileHash, PictureEdit, View};
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::cache_invalidation::Position;
@@ -102,10 +102,6 @@ struct State {
     /// The tracks in each GPX file. The value is `None` until the file's original is on this device.
     tracks: BTreeMap<FileHash, Option<Vec<Track>>>,
     birthdays: Vec<(String, Date)>,
-    /// Whether the household's feature level allows a trip to give its region or country to photos.
-    supports_trip_areas: bool,
-    /// Whether the household's feature level allows joining a photo with an edited version, as [`Card::Twins`] does.
-    supports_edited_versions: bool,
     /// The photos that recognition takes for documents or screenshots.
     looks: BTreeMap<FileHash, Look>,
     /// The photos that are the covers of albums.
@@ -200,15 +196,12 @@ impl Tidy {
                 let context = Context {
                     tracks: &tracks,
                     birthdays: &state.birthdays,
-                    supports_trip_areas: state.supports_trip_areas,
                 };
                 let mut all = propose(state.shots.iter().collect(), context, &mut compare);
-                if state.supports_edited_versions {
-                    // The proposals for copies come first in `all`, and those for twins go right after them.
-                    let copies = all.partition_point(|proposal| proposal.card == Card::Copies);
-                    let twins = twins::propose(&state.shots, &all[..copies], &mut judge);
-                    all.splice(copies..copies, twins);
-                }
+                // The proposals for copies come first in `all`, and those for twins go right after them.
+                let copies = all.partition_point(|proposal| proposal.card == Card::Copies);
+                let twins = twins::propose(&state.shots, &all[..copies], &mut judge);
+                all.splice(copies..copies, twins);
                 Arc::new(all)
             };
             state.proposals.get_or_insert_with(compute).clone()
@@ -267,7 +260,7 @@ impl State {
         self.looks = looks;
     }
 
-    /// Applies what has changed since the last call: photos, covers, GPX files, birthdays and the feature level.
+    /// Applies what has changed since the last call: photos, covers, GPX files and birthdays.
     fn catch_up(&mut self, core: &Core, view: &View) -> Result<()> {
         let changed = self.position.changes(core, view)?;
         if changed.is_all {
@@ -306,17 +299,6 @@ impl State {
             .collect();
         if birthdays != self.birthdays {
             (self.birthdays, self.proposals) = (birthdays, None);
-        }
-        let level = view.snapshot().levels()?.level();
-        let supported = (
-            level >= FeatureLevel::TRIP_AREAS,
-            level >= FeatureLevel::EDITED_VERSIONS,
-        );
-        if supported != (self.supports_trip_areas, self.supports_edited_versions) {
-            (
-                (self.supports_trip_areas, self.supports_edited_versions),
-                self.proposals,
-            ) = (supported, None);
         }
         Ok(())
     }
@@ -379,7 +361,6 @@ pub fn compare_previews(core: &Core, copy: &FileHash, original: &FileHash) -> Op
 struct Context<'a> {
     tracks: &'a [&'a Track],
     birthdays: &'a [(String, Date)],
-    supports_trip_areas: bool,
 }
 
 /// Runs the rules of all cards except twins and stacks, and returns the proposals in the order of the page.
@@ -435,7 +416,7 @@ fn propose(
             ]
         },
         || {
-            let trips = trips::groups(&trusted, &whereabouts, context.supports_trip_areas);
+            let trips = trips::groups(&trusted, &whereabouts);
             let filed = ids_of(&from_folders);
             events::propose(
                 &trusted,

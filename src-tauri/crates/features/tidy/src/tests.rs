@@ -131,7 +131,6 @@ fn all(shots: &[Shot], tracks: &[&Track]) -> Vec<Proposal> {
     let context = Context {
         tracks,
         birthdays: &[("Anna".to_owned(), jiff::civil::date(2014, 5, 3))],
-        supports_trip_areas: true,
     };
     let all = propose(shots.iter().collect(), context, &mut |_, _| true);
     assert_eq!(

@@ -29,13 +29,8 @@ const REGION_WITHIN_MS: u64 = 12 * HOUR_MS.unsigned_abs();
 /// Otherwise it gets no area.
 const COUNTRY_WITHIN_MS: u64 = 2 * HOUR_MS.unsigned_abs();
 
-/// Returns a group for each trip that is worth an album. `gives_areas` is false until the household's feature level
-/// allows areas.
-pub(crate) fn groups<'s>(
-    shots: &[&'s Shot],
-    whereabouts: &Whereabouts<'s>,
-    gives_areas: bool,
-) -> Vec<Group<'s>> {
+/// Returns a group for each trip that is worth an album.
+pub(crate) fn groups<'s>(shots: &[&'s Shot], whereabouts: &Whereabouts<'s>) -> Vec<Group<'s>> {
     let mut groups = Vec::new();
     let mut names = HashSet::default();
     for (trip, members) in whereabouts.trips.iter().zip(whereabouts.members(shots)) {
@@ -59,7 +54,7 @@ pub(crate) fn groups<'s>(
         let mut areas = Areas::default();
         let lacking = members
             .iter()
-            .filter(|shot| gives_areas && shot.lacks_place && whereabouts.can_place(shot));
+            .filter(|shot| shot.lacks_place && whereabouts.can_place(shot));
         let areas = lacking
             .filter_map(|shot| Some((shot.id, areas.guess_at(trip, whereabouts.instant(shot)?)?)));
         groups.push(Group {

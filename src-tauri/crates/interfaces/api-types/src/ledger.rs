@@ -2,10 +2,12 @@
 
 pub mod summary;
 
+use std::cmp::Ordering;
+
 use kinfolio_library::household::Device;
 use kinfolio_library::ledger::Status;
 use kinfolio_library::node::engine::VotingStatus;
-use kinfolio_library::node::{MemberStatus, Role};
+use kinfolio_library::node::{FORMAT_VERSION, MemberStatus, Role};
 use kinfolio_library::rebuilding::Progress;
 use kinfolio_library::small_files::LostFile;
 use serde::{Deserialize, Serialize};
@@ -133,14 +135,14 @@ pub struct LedgerStatus {
     pub scrub: ScrubBody,
     /// The state of the household's bucket, as this device sees it; `null` if none is set.
     pub bucket: Option<BucketBody>,
-    /// The household's feature level, which all its voting devices support.
+    /// The version of the formats that this device writes.
     #[serde(default)]
     pub feature_level: u32,
     /// Changes that only a newer version of Kinfolio can read. They are kept, and applied once this device is
     /// updated.
     #[serde(default)]
     pub newer_edits: u64,
-    /// Whether this device needs a newer version of Kinfolio to show everything that the household recorded.
+    /// Whether another device runs a newer version of Kinfolio, so that this one needs an update.
     #[serde(default)]
     pub needs_update: bool,
     /// Settings in `library.toml` that this version does not know and ignores.
@@ -295,11 +297,11 @@ pub struct MemberBody {
     /// Whether this is the responding device and its clock shows an impossible time, so that it must be corrected.
     #[serde(default)]
     pub clock_wrong: bool,
-    /// Whether it runs an older version of Kinfolio than this device, which delays features that need the newer
-    /// version on all devices.
+    /// Whether it runs an older version of Kinfolio than this device, or was not started since its update. The two
+    /// exchange nothing until then.
     #[serde(default)]
     pub outdated: bool,
-    /// Whether it may show hidden photos like any other, because its version is not known to hide them.
+    /// The same as `outdated`: it still shows the photos that were hidden on this device since.
     #[serde(default)]
     pub shows_hidden: bool,
     /// Why it does not have everything, unless `trouble` or `disk_full` explains that.
@@ -385,9 +387,10 @@ impl LedgerStatus {
                 missing: status.scrub.missing,
             },
             bucket: status.backup.clone().map(Into::into),
-            feature_level: status.features.level.0,
-            newer_edits: status.features.newer_edits,
-            needs_update: status.features.need_update(),
+            feature_level: FORMAT_VERSION.into(),
+            newer_edits: status.newer_edits,
+            needs_update: status.newer_edits > 0
+                || (node.members.iter()).any(|member| member.version.is_some_and(Ordering::is_gt)),
             unknown_settings: status.unknown_settings.clone(),
             transfers: status.transfers.into(),
             power: status.power.clone().into(),
@@ -430,7 +433,7 @@ impl MemberBody {
             clock_ahead_seconds: member.clock_ahead_ms.map(|ms| ms / 1000),
             clock_wrong: device.clock_wrong,
             outdated: device.outdated,
-            shows_hidden: device.shows_hidden,
+            shows_hidden: device.outdated,
             behind: device.behind.map(Into::into),
             address: device.address.clone(),
             reported: device.report.map(|report| {

@@ -54,7 +54,7 @@ pub struct TheftSteps {
     pub revoked: RevokedBody,
     /// Whether the recovery key has to be replaced.
     pub needs_key: bool,
-    /// The names of the devices that need an update before that.
+    /// Always empty, because no step waits for an update.
     pub outdated: Vec<String>,
     /// Whether the password is still the one that the device knows.
     pub needs_password: bool,
@@ -126,7 +126,7 @@ impl TheftSteps {
             removing: steps.is_removing,
             revoked: steps.revoked.into(),
             needs_key: steps.needs_key,
-            outdated: steps.outdated,
+            outdated: Vec::new(),
             needs_password: steps.needs_password,
             webhooks: steps.webhooks.into_iter().map(webhook).collect(),
         }

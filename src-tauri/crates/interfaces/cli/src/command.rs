@@ -26,6 +26,7 @@ pub(crate) mod ledger;
 pub(crate) mod links;
 pub(crate) mod manual;
 mod move_library;
+mod older_devices;
 pub(crate) mod phones;
 pub(crate) mod purge;
 pub(crate) mod recognition;

@@ -6,6 +6,7 @@
 use bytes::Bytes;
 use ed25519_dalek::VerifyingKey;
 
+use crate::FORMAT_VERSION;
 use crate::batch::Batch;
 use crate::block::BLOCK_BYTES_MAX;
 use crate::config::{decode_key, device_id};
@@ -14,7 +15,6 @@ use crate::summary::{EditRange, Summary};
 use crate::wire::{Reader, WireError, Writer};
 
 const MAGIC: &[u8; 8] = b"KFBUNDLE";
-const VERSION: u32 = 1;
 
 /// Most bytes of a bundle. Each of its batches fits into a block, also as an adopted copy.
 pub const BUNDLE_BYTES_MAX: usize = BLOCK_BYTES_MAX - (1 << 20);
@@ -61,7 +61,7 @@ impl Bundle {
     pub fn encode(&self) -> Bytes {
         let mut to = Writer::new();
         to.raw(MAGIC);
-        to.u32(VERSION);
+        to.u32(FORMAT_VERSION.into());
         to.raw(self.key.as_bytes());
         EditId::encode_list(self.follows.as_slice(), &mut to);
         to.len(self.batches.len());
@@ -83,7 +83,7 @@ impl Bundle {
             return Err(BundleError::Damaged);
         }
         let mut from = Reader::new(bytes.slice(MAGIC.len()..body.len()));
-        if from.u32("a bundle's version")? > VERSION {
+        if from.u32("a bundle's version")? > FORMAT_VERSION.into() {
             return Err(BundleError::Newer);
         }
         let key = decode_key("a bundle's key", &mut from)?;

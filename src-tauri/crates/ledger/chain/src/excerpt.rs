@@ -11,11 +11,9 @@ use bytes::Bytes;
 use crate::block::{BLOCK_BYTES_MAX, Block};
 use crate::id::{Height, HouseholdId};
 use crate::wire::{Reader, WireError, Writer};
+use crate::{FIRST_FILE_VERSION, FORMAT_VERSION};
 
 const MARK: &[u8; 8] = b"kinfolio";
-
-/// Version of the format that this code writes.
-const VERSION: u8 = 1;
 
 /// Bytes of the checksum at the end.
 const SUM_BYTES: usize = 4;
@@ -91,7 +89,7 @@ impl Excerpt {
     pub fn encode(&self) -> Vec<u8> {
         let mut to = Writer::new();
         to.raw(MARK);
-        to.u8(VERSION);
+        to.u8(FORMAT_VERSION);
         to.raw(&self.household.0);
         let first = self.blocks.first().map_or(0, |first| first.height());
         to.u64(first);
@@ -115,11 +113,13 @@ impl Excerpt {
         };
         let at = bytes.len().saturating_sub(SUM_BYTES).max(MARK.len() + 1);
         let sum = bytes.split_off(at);
-        if version > VERSION {
-            // If the checksum fits the current version, only this byte is damaged.
-            let head = crc32c::crc32c_append(crc32c::crc32c(MARK), &[VERSION]);
-            let as_current = crc32c::crc32c_append(head, &bytes[MARK.len() + 1..]);
-            return Err(if sum[..] == as_current.to_le_bytes() {
+        if version > FORMAT_VERSION {
+            // If the checksum fits a known version, only this byte is damaged.
+            let fits = |known| {
+                let head = crc32c::crc32c_append(crc32c::crc32c(MARK), &[known]);
+                sum[..] == crc32c::crc32c_append(head, &bytes[MARK.len() + 1..]).to_le_bytes()
+            };
+            return Err(if (FIRST_FILE_VERSION..=FORMAT_VERSION).any(fits) {
                 ExcerptError::Damaged
             } else {
                 ExcerptError::Newer { version }

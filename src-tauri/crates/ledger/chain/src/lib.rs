@@ -46,5 +46,13 @@ pub use register::{Register, RegisterError, RegisterKey};
 pub use signers::{Signed, Signers};
 pub use summary::{EditRange, Summary};
 
+/// The version of everything that devices give each other: the protocol, the rules of edits, and the segments, bundles
+/// and votes in a backup. Each release raises it. A program refuses all of these if they have a later version, so
+/// devices of different releases never work together.
+pub const FORMAT_VERSION: u8 = 6;
+
+/// The version that segments, bundles and votes had in the formats 1 to 5. Their layout is the same as today's.
+const FIRST_FILE_VERSION: u8 = 1;
+
 #[cfg(test)]
 mod tests;

@@ -1,6 +1,6 @@
 //! The note at the end of a batch: which pending edits its author had seen, and which batch it adopts.
 //!
-//! A note is an opaque payload with a reserved prefix. Versions that do not know it accept the block and skip it.
+//! A note is an opaque payload with a reserved prefix.
 
 use bytes::Bytes;
 

@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 
+use crate::FORMAT_VERSION;
 use crate::batch::Branch;
 use crate::block::{BLOCK_BYTES_MAX, BLOCK_OVERHEAD_BYTES, Block};
 use crate::id::{DeviceId, EpochId, Height, HouseholdId};
@@ -17,9 +18,6 @@ use crate::store::record::{decode_ballot, encode_ballot};
 use crate::wire::{Reader, WireError, Writer};
 
 const MARK: &[u8; 8] = b"kinfolio";
-
-/// Version of the format that this code writes.
-const VERSION: u8 = 1;
 
 /// Bytes of the checksum at the end.
 const SUM_BYTES: usize = 4;
@@ -72,7 +70,7 @@ impl Register {
     pub fn encode(&self, key: RegisterKey) -> Vec<u8> {
         let mut to = Writer::new();
         to.raw(MARK);
-        to.u8(VERSION);
+        to.u8(FORMAT_VERSION);
         to.raw(&key.branch.household.0);
         to.raw(&key.branch.epoch.0);
         to.u32(key.branch.number);
@@ -97,7 +95,7 @@ impl Register {
         let Some(&version) = bytes.strip_prefix(MARK).and_then(|rest| rest.first()) else {
             return Err(RegisterError::Foreign);
         };
-        if version > VERSION {
+        if version > FORMAT_VERSION {
             return Err(RegisterError::Newer { version });
         }
         let at = bytes.len().saturating_sub(SUM_BYTES).max(MARK.len() + 1);

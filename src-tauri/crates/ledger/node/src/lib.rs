@@ -60,9 +60,9 @@ pub use kinfolio_chain::proof::{ConsistencyProof, InclusionProof};
 pub use kinfolio_chain::store::verify::{Fault, Report, verify};
 pub use kinfolio_chain::{
     Batch, Block, BlockHash, Bundle, BundleError, Change, DeviceId, Edit, EditId, EditRange,
-    EpochAuthor, EpochId, EpochStart, Excerpt, ExcerptError, Height, HouseholdId, Incarnation,
-    InvitationId, KeyError, KeyReplacement, Member, Note, Owner, Payload, RecoveryKey, Role,
-    Signed, Signers, Summary, TaskClaim, TaskLimit, TaskName, TaskOutcome, TaskState, Term,
+    EpochAuthor, EpochId, EpochStart, Excerpt, ExcerptError, FORMAT_VERSION, Height, HouseholdId,
+    Incarnation, InvitationId, KeyError, KeyReplacement, Member, Note, Owner, Payload, RecoveryKey,
+    Role, Signed, Signers, Summary, TaskClaim, TaskLimit, TaskName, TaskOutcome, TaskState, Term,
 };
 pub use kinfolio_transport::{
     Address, Checkpoint, Contact, DialError, Entry, EntryClient, EntryReceipt, EntryReceipts,

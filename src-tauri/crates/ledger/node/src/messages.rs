@@ -1,10 +1,12 @@
 //! Why two devices cannot sync, in words for the status. "It" is always the other device.
 
 use kinfolio_messages::{Message, Trouble};
-use kinfolio_transport::Mismatch;
+use kinfolio_transport::{Mismatch, Protocol};
 
 kinfolio_messages::messages! {
     REFUSES = "device.refuses", "it refuses this device: {why}";
+    OLDER = "device.older_version", "the other device runs an older version of Kinfolio: update Kinfolio there";
+    NEWER = "device.newer_version", "the other device runs a newer version of Kinfolio: update Kinfolio on this device";
     OTHER_HOUSEHOLD = "device.other_household", "it belongs to household {id}";
     IS_COPY = "device.is_copy", "its library is a copy of this one. Stop one of the two, and invite that PC as a new device";
     HAS_COPY = "device.has_copy", "a copy of its library runs elsewhere. Stop one of the two, and invite that PC as a new device";
@@ -26,6 +28,11 @@ pub(crate) fn about(mismatch: Mismatch) -> Message {
             OTHER_BLOCK.with("height", height).with("hash", hash)
         }
     }
+}
+
+/// Says which of two devices with different protocols to update, for the one that has the protocol `here`.
+pub(crate) fn about_versions(here: Protocol, there: Protocol) -> Message {
+    Message::from(if there < here { OLDER } else { NEWER })
 }
 
 /// A problem that has only an English text, such as the error of a cloud.

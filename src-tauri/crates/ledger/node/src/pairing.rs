@@ -25,7 +25,7 @@ use kinfolio_chain::config::{MEMBERS_MAX, device_id, is_same_name};
 use kinfolio_chain::edit::Change;
 use kinfolio_chain::{DeviceId, Member, Role};
 use kinfolio_transport::{
-    Commitment, Inviter, JoinRefused, JoinRequest, Meeting, Pairings, Protocol, Welcome,
+    Commitment, Inviter, JoinRefused, JoinRequest, Meeting, Pairings, Welcome,
 };
 
 pub(crate) use invitations::Invitations;
@@ -96,8 +96,7 @@ impl Pairings for PairingListener {
                 return Err(JoinRefused::NoInvitation);
             };
             let device = device_id(&newcomer);
-            let protocol = Protocol::of_ledger(node.key_replacement().is_some());
-            let call = invitations.claim(device, &request, protocol, proven)?;
+            let call = invitations.claim(device, &request, proven)?;
             let role = call.role;
             let id = request.invitation;
             let outcome = let_in(&invitations, &node, newcomer, request).await;

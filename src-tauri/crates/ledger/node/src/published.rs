@@ -82,8 +82,8 @@ pub struct MemberStatus {
     pub time_left: Option<Duration>,
     /// Why this device and the member do not work together, and what to do. `None` if they do, as far as is known.
     pub trouble: Option<Trouble>,
-    /// Whether it runs the first released version, which does not write into the ledger what it supports.
-    pub first_release: bool,
+    /// How its version of Kinfolio compares with this device's. `None` if they have not met since this device started.
+    pub version: Option<std::cmp::Ordering>,
     /// Its edits that were in no block when it last reported that.
     pub pending: Option<u64>,
     /// Free bytes on the disk of its library, as last reported.
@@ -170,7 +170,7 @@ struct PeerState {
     silent: Duration,
     time_left: Option<Duration>,
     trouble: Option<Trouble>,
-    first_release: bool,
+    version: Option<std::cmp::Ordering>,
 }
 
 impl Published {
@@ -265,7 +265,7 @@ impl Published {
                 seen.silent = Duration::from_micros(heard.silent);
             }
             seen.time_left = engine.time_left(member.id).map(Duration::from_micros);
-            seen.first_release = peers.is_first_release(member.id);
+            seen.version = peers.version(member.id);
             let trouble = peers.trouble(member.id);
             if seen.trouble.as_ref() != trouble {
                 changed = true;
@@ -450,7 +450,7 @@ impl Published {
                 silent: seen.silent,
                 time_left: seen.time_left,
                 trouble: seen.trouble,
-                first_release: seen.first_release,
+                version: seen.version,
                 pending: waiting,
                 free_bytes,
                 disk_full,

@@ -6,7 +6,6 @@
 pub(crate) mod files;
 pub(crate) mod pairing;
 mod refusal;
-mod versions;
 
 use std::sync::Arc;
 
@@ -22,7 +21,7 @@ use kinfolio_consensus::{Ballot, Message, Proposer};
 use prost::Message as _;
 
 use crate::contact::Condition;
-use crate::message::{Hello, Ledger, PeerMessage, Sighting};
+use crate::message::{Hello, Ledger, PeerMessage, Protocol, Sighting};
 use crate::proto;
 use crate::proto::peer_message::Message as Wire;
 
@@ -139,12 +138,7 @@ impl PeerMessage {
 fn to_wire(message: &PeerMessage) -> Wire {
     match message {
         PeerMessage::Hello(hello) => Wire::Hello(proto::Hello {
-            version: hello.protocol.oldest,
-            newest: if hello.first_release {
-                0
-            } else {
-                hello.protocol.newest
-            },
+            version: hello.protocol.0,
             household: bytes(&hello.household.0),
             lines: hello.branches.iter().map(line_to_wire).collect(),
             incarnation: Some(incarnation_to_wire(hello.incarnation)),
@@ -202,8 +196,7 @@ fn to_wire(message: &PeerMessage) -> Wire {
 fn from_wire(message: Wire) -> Result<PeerMessage, DecodeError> {
     Ok(match message {
         Wire::Hello(hello) => PeerMessage::Hello(Hello {
-            protocol: versions::protocol(hello.version, hello.newest),
-            first_release: hello.newest == 0,
+            protocol: Protocol(hello.version),
             household: HouseholdId(id("the household", &hello.household)?),
             branches: branches(&hello.lines)?,
             incarnation: incarnation(hello.incarnation)?,

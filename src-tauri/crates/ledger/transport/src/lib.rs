@@ -43,9 +43,7 @@ pub use files::{
 };
 pub use link::{LinkEvent, LinkId, RejectReason};
 pub use links::Links;
-pub use message::{
-    Hello, Ledger, Mismatch, NoCommonProtocol, PeerMessage, Protocol, RefusalCode, Sighting,
-};
+pub use message::{Hello, Ledger, Mismatch, PeerMessage, Protocol, RefusalCode, Sighting};
 pub use outbox::{DownReason, LinkSender, OUTBOX_BYTES_MAX, SendError};
 pub use pairing::client::{JoinError, join, look, meet};
 pub use pairing::{

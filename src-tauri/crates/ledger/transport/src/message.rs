@@ -4,95 +4,22 @@
 //! encoded ([`crate::convert`] does) or how it is handled.
 
 use std::collections::BTreeSet;
-use std::fmt;
 use std::sync::Arc;
 
 use kinfolio_chain::{
-    Batch, Block, BlockHash, DeviceId, EpochStart, Height, HouseholdId, Incarnation,
+    Batch, Block, BlockHash, DeviceId, EpochStart, FORMAT_VERSION, Height, HouseholdId, Incarnation,
 };
 use kinfolio_consensus::{Message, Types};
 
 use crate::contact::{Condition, Contact};
 
-/// The protocol versions that a device supports, for messages and the blocks in them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Protocol {
-    /// The lowest version.
-    pub oldest: u32,
-    /// The highest version.
-    pub newest: u32,
-}
+/// The version of the protocol. Devices work together only if theirs are equal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Protocol(pub u32);
 
 impl Protocol {
-    /// The versions of this code. The first released version supports only 7, and sends no range.
-    pub const OWN: Self = Self {
-        oldest: 7,
-        newest: 8,
-    };
-
-    /// The versions that can follow a household's ledger. Version 8 adds that the recovery key can be replaced.
-    pub fn of_ledger(is_key_replaced: bool) -> Self {
-        if is_key_replaced {
-            Self {
-                oldest: 8,
-                ..Self::OWN
-            }
-        } else {
-            Self::OWN
-        }
-    }
-
-    /// The highest version that both support.
-    ///
-    /// # Errors
-    /// [`NoCommonProtocol`] says which of the two must be updated.
-    pub fn common(self, other: Self) -> Result<u32, NoCommonProtocol> {
-        let newest = self.newest.min(other.newest);
-        let oldest = self.oldest.max(other.oldest);
-        if newest >= oldest {
-            Ok(newest)
-        } else {
-            Err(NoCommonProtocol(self, other))
-        }
-    }
-}
-
-impl fmt::Display for Protocol {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if self.oldest == self.newest {
-            write!(f, "{}", self.oldest)
-        } else {
-            write!(f, "{} to {}", self.oldest, self.newest)
-        }
-    }
-}
-
-/// Two devices without a common version: the one that shows the message, and the other one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-pub struct NoCommonProtocol(Protocol, Protocol);
-
-impl NoCommonProtocol {
-    /// The same, worded for the other device to show.
-    #[must_use]
-    pub fn for_other(self) -> Self {
-        Self(self.1, self.0)
-    }
-}
-
-impl fmt::Display for NoCommonProtocol {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self(here, there) = self;
-        let (age, place) = if there.newest < here.newest {
-            ("an older", "there")
-        } else {
-            ("a newer", "on this device")
-        };
-        write!(
-            f,
-            "the other device runs {age} version of Kinfolio (protocol {there} there, {here} here): \
-            update Kinfolio {place}"
-        )
-    }
+    /// That of this program. The formats 1 to 5 used the numbers 7 and 8, and take a higher one for a newer program.
+    pub const OWN: Self = Self(3 + FORMAT_VERSION as u32);
 }
 
 /// The types with which a household uses the synod.
@@ -157,10 +84,8 @@ pub enum PeerMessage {
 /// The identity of a device and the state of its chain.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hello {
-    /// The protocol versions of the sender.
+    /// The protocol of the sender.
     pub protocol: Protocol,
-    /// Whether the sender runs the first released version, which sends no range of versions.
-    pub first_release: bool,
     /// Its household.
     pub household: HouseholdId,
     /// The branches that led to its tip, the current one last; 1 to
@@ -233,7 +158,7 @@ impl Mismatch {
 /// Why a device refuses another one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RefusalCode {
-    /// The receiver's protocol version is not supported.
+    /// The receiver runs another version of Kinfolio.
     Version,
     /// The receiver belongs to another household.
     Household,

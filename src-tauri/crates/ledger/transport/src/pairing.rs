@@ -46,7 +46,7 @@ pub struct Meeting {
 /// The request of a new device.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct JoinRequest {
-    /// The protocol versions of the new device.
+    /// The protocol of the new device.
     pub protocol: Protocol,
     /// The id of its invitation.
     pub invitation: InvitationId,
@@ -81,7 +81,7 @@ pub enum JoinRefused {
         "the inviting device does not know this invitation, perhaps because it was restarted: ask for a new one"
     )]
     NoInvitation,
-    /// It has no common protocol version.
+    /// It runs another version of Kinfolio.
     #[error("{0}")]
     Version(String),
     /// Its invitation is genuine, but can no longer be used.

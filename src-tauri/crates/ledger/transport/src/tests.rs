@@ -221,7 +221,6 @@ fn every_message() -> Vec<PeerMessage> {
     };
     let mut messages = vec![PeerMessage::Hello(Hello {
         protocol: Protocol::OWN,
-        first_release: false,
         household: HouseholdId([1; 32]),
         branches: vec![EpochStart {
             epoch: EpochId([2; 32]),

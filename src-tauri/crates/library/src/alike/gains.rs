@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 
 use kinfolio_catalog::payload::CAPTION_CHARS_MAX;
 use kinfolio_catalog::{
-    Adjustments, FaceMark, FeatureLevel, FileHash, LibraryEdit, PhotoChange, PhotoFile, Position,
-    Reframing, TakenSource, View, WallTime,
+    Adjustments, FaceMark, FileHash, LibraryEdit, PhotoChange, PhotoFile, Position, Reframing,
+    TakenSource, View, WallTime,
 };
 use kinfolio_core::error::{LibraryError, Result};
 
@@ -20,9 +20,7 @@ pub(crate) fn edits(
     others: &[PhotoFile],
 ) -> Result<Vec<LibraryEdit>> {
     let photo = view.photo(&id)?.ok_or(LibraryError::PhotoUnknown { id })?;
-    let level = view.snapshot().levels()?.level();
-    let mut change = for_all_files(&photo, others);
-    change.title.take_if(|_| level < FeatureLevel::TITLES);
+    let change = for_all_files(&photo, others);
     let mut edits = vec![LibraryEdit::Change {
         photos: files,
         change: change.clone(),
@@ -53,29 +51,27 @@ pub(crate) fn edits(
             .faces
             .extend(marks.filter(|mark| mark.area.same_face(marked.iter().copied()).is_none()));
         let change = differing(&photo, &change, other);
-        if change != PhotoChange::default() && level >= FeatureLevel::FOUND_VALUES {
+        if change != PhotoChange::default() {
             edits.push(LibraryEdit::Found {
                 photos: vec![id],
                 change,
             });
         }
     }
-    if picture != PhotoChange::default() && photo.is_picture() && level >= picture.level() {
+    if picture != PhotoChange::default() && photo.is_picture() {
         edits.push(LibraryEdit::Change {
             photos: vec![id],
             change: picture,
         });
     }
-    if level >= FeatureLevel::FOLDERS {
-        let folders = others
-            .iter()
-            .flat_map(PhotoFile::folders)
-            .filter(|folder| photo.folders().all(|own| own != *folder));
-        edits.extend(folders.map(|folder| LibraryEdit::FoundIn {
-            photos: vec![id],
-            folder: folder.clone(),
-        }));
-    }
+    let folders = others
+        .iter()
+        .flat_map(PhotoFile::folders)
+        .filter(|folder| photo.folders().all(|own| own != *folder));
+    edits.extend(folders.map(|folder| LibraryEdit::FoundIn {
+        photos: vec![id],
+        folder: folder.clone(),
+    }));
     Ok(edits)
 }
 

@@ -2,13 +2,10 @@
 
 use jiff::tz::TimeZone;
 use kinfolio_backup::choice;
-use kinfolio_catalog::{
-    DeviceId, EditId, FeatureLevel, SettingConflict, SettingsChange, SettingsError,
-};
+use kinfolio_catalog::{DeviceId, EditId, SettingConflict, SettingsChange, SettingsError};
 use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::household::settings::settings;
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::CommitState;
 use kinfolio_node::Role;
 
@@ -53,13 +50,6 @@ async fn check_time_zone(library: &Library, zone: Option<&str>) -> Result<()> {
         let unknown = SettingsError::TimeZone(name.to_owned());
         return Err(LibraryError::BadSetting(unknown));
     }
-    // A new household does not know yet what its first device supports.
-    feature_level::announce(library.core()).await?;
-    let tip = library.core().node().tip().height;
-    library.core().projection().wait_until_shown(tip).await?;
-    if feature_level::features(library.core()).await?.level < FeatureLevel::TIME_ZONE {
-        return Err(LibraryError::BadSetting(SettingsError::TimeZoneTooEarly));
-    }
     Ok(())
 }
 
@@ -74,12 +64,6 @@ pub async fn change_settings(library: &Library, mut change: SettingsChange) -> R
     let mut change = change.checked()?;
     if let Some(zone) = &change.time_zone {
         check_time_zone(library, zone.as_deref()).await?;
-    }
-    if change.phones.is_some() {
-        feature_level::need(library.core(), FeatureLevel::PHONES).await?;
-    }
-    if change.public_address.is_some() {
-        feature_level::need(library.core(), FeatureLevel::ALBUM_SETTINGS).await?;
     }
     let status = library.core().node().status();
     let other = change

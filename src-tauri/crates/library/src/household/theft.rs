@@ -4,7 +4,6 @@
 use std::collections::BTreeMap;
 
 use kinfolio_access::{password, secrets, webhooks};
-use kinfolio_catalog::FeatureLevel;
 use kinfolio_core::Core;
 use kinfolio_core::error::{Code, FeatureError, Result, node_error};
 use kinfolio_core::household::{peers, standing};
@@ -44,8 +43,6 @@ pub struct Steps {
     pub revoked: Revoked,
     /// Whether the recovery key has to be replaced.
     pub needs_key: bool,
-    /// The devices that need an update before that.
-    pub outdated: Vec<String>,
     /// Whether the password is still the one that the device knows.
     pub needs_password: bool,
     /// The new secrets of webhooks, by their names.
@@ -76,11 +73,6 @@ pub enum TheftError {
     /// The stolen device with this name would get the new key.
     #[error("the stolen device “{0}” is not removed yet: start the other devices, then try again")]
     StillRemoving(String),
-    /// These devices could not follow the ledger afterwards.
-    #[error(
-        "the recovery key can be replaced only when all devices are updated: update and start Kinfolio on {0}, then try again"
-    )]
-    Outdated(String),
     /// The saved key is not the one that is offered now.
     #[error(
         "this recovery key is not used, because the household's devices or its key have changed meanwhile: begin again, and save the key that is shown then"
@@ -104,7 +96,6 @@ impl FeatureError for TheftError {
         match self {
             Self::NoOtherDevice => Code::Conflict("not_another_device"),
             Self::StillRemoving(_) => Code::Conflict("still_removing"),
-            Self::Outdated(_) => Code::Conflict("key_needs_update"),
             Self::OtherKey => Code::Conflict("other_next_key"),
             Self::KeyTooLong => Code::Conflict("key_too_long"),
             Self::KeyNotReplaced => Code::Conflict("key_not_replaced"),
@@ -155,10 +146,6 @@ pub(super) async fn replace_earlier_secrets(library: &Library) -> Result<()> {
 pub fn steps(library: &Library) -> Result<Steps> {
     let access = library.access();
     let key = library.core().node().public_recovery_key();
-    let levels = library.core().projection().catalog.snapshot()?.levels()?;
-    let outdated = peers::others(library.core()).filter(|one| {
-        one.first_release || levels.announced_by(one.id) < Some(FeatureLevel::KEY_REPLACEMENT)
-    });
     let standings = standing::read(library.core())?;
     let members = library.core().node().status().members;
     let mut former = library.core().projection().view().devices()?;
@@ -172,7 +159,6 @@ pub fn steps(library: &Library) -> Result<Steps> {
             && library.core().node().has_unrecorded_key()
             && library.core().node().member_without_key().is_none(),
         needs_password: password::is_stolen(access)?,
-        outdated: outdated.map(|one| one.name).collect(),
         ..Steps::default()
     };
     if let Some((id, removal)) = unfinished(library)?
@@ -253,7 +239,7 @@ pub fn recovery_key(core: &Core) -> Result<RecoveryKey> {
 /// The key for a person to save before [`replace_key`]. It already restores everything that the current one does.
 ///
 /// # Errors
-/// A stolen device is still a member, or a device needs an update.
+/// A stolen device is still a member.
 pub fn next_key(library: &Library) -> Result<RecoveryKey> {
     Ok(prepare(library)?.0)
 }
@@ -266,9 +252,6 @@ fn prepare(library: &Library) -> Result<(RecoveryKey, Change)> {
     let stolen = steps.device.filter(|_| steps.is_removing);
     if let Some(device) = stolen.or_else(|| library.core().node().member_without_key()) {
         return Err(TheftError::StillRemoving(device).into());
-    }
-    if !steps.outdated.is_empty() {
-        return Err(TheftError::Outdated(format!("“{}”", steps.outdated.join("”, “"))).into());
     }
     Ok(next.ok_or(TheftError::KeyTooLong)?)
 }

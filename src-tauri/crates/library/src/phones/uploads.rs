@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use kinfolio_access::{Credential, Grant, Scope};
 use kinfolio_catalog::{
-    FeatureLevel, FileHash, InboxFile, LabelKind, LibraryEdit, PhotoChange, PhotoFile, Role,
+    EditContext, FileHash, InboxFile, LabelKind, LibraryEdit, PhotoChange, PhotoFile, Role,
     SenderId, Sha1, TakenSource, UploadNote, View,
 };
 use kinfolio_core::Core;
@@ -13,12 +13,11 @@ use kinfolio_core::error::Result;
 use kinfolio_core::gate::Cause;
 use kinfolio_core::household::settings;
 use kinfolio_core::reading::{change_feed, labels, photo};
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{edit_context, payloads, send, send_for};
 use kinfolio_ingest::Origin;
 use kinfolio_ingest::upload::FIRST_PHONE_PHOTO_MS;
 
-use super::{Sender, named_in, sender_id};
+use super::{Sender, sender_id};
 use crate::Library;
 
 impl From<Sender> for Origin {
@@ -295,7 +294,10 @@ pub async fn describe(
     let ids = allowed.await?;
     if !ids.is_empty() {
         let phone = sender.scope.is_phone().then_some(sender.id);
-        let context = named_in(edit_context(), library.core(), phone)?;
+        let context = EditContext {
+            phone,
+            ..edit_context()
+        };
         let cause = Cause::Delivery(change.add_albums.clone());
         send_for(
             library.core(),
@@ -341,11 +343,8 @@ pub async fn make_album(library: &Library, sender: Sender, name: &str) -> Result
         .core()
         .read(move |view| Ok(view.albums_of(sender.id)?))
         .await?;
-    if !sender.may(Scope::Read) {
-        feature_level::need(library.core(), FeatureLevel::WHOLE_PHOTOS).await?;
-    }
     let name = make_label(library, LabelKind::Albums, name).await?;
-    if !own.contains(&name) && feature_level::level(library.core())? >= FeatureLevel::WHOLE_PHOTOS {
+    if !own.contains(&name) {
         let note = UploadNote::Album(sender.id, name.clone());
         send(
             library.core(),

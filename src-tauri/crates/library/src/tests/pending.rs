@@ -201,11 +201,6 @@ async fn both_devices_show_the_same_conflict_winner_before_and_after_commit() {
 async fn adoption_keeps_the_work_of_a_device_without_its_settings_removals_and_purges() {
     let alone = Alone::found();
     let [one, two] = both(&alone).await;
-    // Otherwise the other device may be an older one, and the purge is held back.
-    kinfolio_core::writing::feature_level::announce(one.core())
-        .await
-        .unwrap();
-    carry(&one, &two, Intake::InOrder).await;
     let purged = add(&two, "purged").await;
     let again = add(&two, "again").await;
     let ids = vec![purged, again];

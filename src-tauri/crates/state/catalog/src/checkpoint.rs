@@ -15,7 +15,6 @@ use std::path::{Path, PathBuf};
 use bytes::{Buf, Bytes, BytesMut};
 use kinfolio_chain::Height;
 use kinfolio_common::files;
-use kinfolio_edits::level::FeatureLevel;
 use redb::Database;
 use sha2::{Digest, Sha256};
 
@@ -23,7 +22,7 @@ use crate::{CatalogError, FILE, Snapshot, open_sound, storage, tables};
 
 /// The format of checkpoints that this version reads and writes. It identifies the tables and the merge rules. Later
 /// versions have higher numbers.
-pub const CHECKPOINT_FORMAT: u64 = tables::FORMAT * 1000 + FeatureLevel::NEWEST.0 as u64;
+pub const CHECKPOINT_FORMAT: u64 = tables::FORMAT;
 
 /// The first bytes of a checkpoint.
 const MARK: &[u8; 18] = b"kinfolio catalogue";

@@ -1,19 +1,11 @@
-//! Decodes the rows of the household's members, settings and feature levels, for snapshots and for writing.
+//! Decodes the rows of the household's members and settings, for snapshots and for writing.
 
 use kinfolio_edits::album::AlbumLog;
-use kinfolio_edits::level::Levels;
 use kinfolio_edits::settings::{Settings, Writers};
 use serde::de::DeserializeOwned;
 
 use crate::storage::ReadableTable;
 use crate::{CatalogError, DeviceId, row, tables};
-
-/// The feature levels in a table.
-pub(super) fn read_levels(
-    table: &impl ReadableTable<&'static str, &'static [u8]>,
-) -> Result<Levels, CatalogError> {
-    read_or_default(table, tables::LEVELS_KEY)
-}
 
 /// The members in a table.
 pub(super) fn read_members(

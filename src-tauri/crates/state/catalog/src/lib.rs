@@ -17,6 +17,7 @@ mod held_rows;
 mod household;
 mod labels;
 mod listing;
+mod member_versions;
 mod migration;
 mod pending;
 mod pending_rights;
@@ -52,6 +53,7 @@ use redb::{Database, DatabaseError, ReadableDatabase, StorageError};
 pub use checkpoint::{CHECKPOINT_FORMAT, CheckpointError, CheckpointReceiver};
 pub use copies::{CopyLocations, Leftovers, ListedOriginal, RecordedCopies, Safety};
 pub use kinfolio_edits::*;
+pub use member_versions::MemberVersions;
 pub use replay::Source;
 pub use snapshot::{BlockMark, Snapshot};
 use storage::Disk;
@@ -73,8 +75,6 @@ struct Inner {
     database: Database,
     disk: Disk,
     path: PathBuf,
-    /// The highest feature level that this version supports.
-    supports: FeatureLevel,
     /// The height plus one, so that 0 means an empty catalogue.
     next: AtomicU64,
     /// Number of edits that a crash would undo.
@@ -114,7 +114,7 @@ pub enum CatalogError {
         /// The reason.
         why: String,
     },
-    /// A version with another feature level has written other rows than this one would. Rebuild it too.
+    /// Another version has written it, and may have shown other photos. Rebuild it, and the index too.
     #[error("the catalogue {path} must be rebuilt: {why}")]
     Outdated {
         /// The file.
@@ -196,24 +196,19 @@ impl Catalog {
     /// # Errors
     /// [`CatalogError::Rebuild`] if the file is damaged or has another version.
     pub fn open(dir: &Path) -> Result<Catalog, CatalogError> {
-        Self::open_supporting(dir, FeatureLevel::NEWEST)
-    }
-
-    /// Opens the catalogue as a version with another feature level would.
-    fn open_supporting(dir: &Path, supports: FeatureLevel) -> Result<Catalog, CatalogError> {
         fs::create_dir_all(dir).map_err(|source| CatalogError::Io {
             path: dir.to_owned(),
             source,
         })?;
         let path = dir.join(FILE);
         let (mut database, mut disk) = migration::open(&path)?;
-        let next = Self::prepare(&database, &path, supports)?;
+        let next = Self::prepare(&database, &path)?;
         if compaction::run_if_requested(&mut database, &path).is_err() {
             // After an error, redb refuses to write until the file is opened again.
             drop((database, disk));
             (database, disk) = open_sound(&path)?;
         }
-        Ok(Self::of(database, disk, path, supports, next))
+        Ok(Self::of(database, disk, path, next))
     }
 
     /// An empty catalogue that writes nothing to disk. Its [`Catalog::path`] is empty.
@@ -227,24 +222,17 @@ impl Catalog {
             .set_cache_size(CACHE_BYTES)
             .create_with_backend(disk.clone())
             .map_err(|error| open_error(&path, error))?;
-        let next = Self::prepare(&database, &path, FeatureLevel::NEWEST)?;
-        Ok(Self::of(database, disk, path, FeatureLevel::NEWEST, next))
+        let next = Self::prepare(&database, &path)?;
+        Ok(Self::of(database, disk, path, next))
     }
 
-    fn of(
-        database: Database,
-        disk: Disk,
-        path: PathBuf,
-        supports: FeatureLevel,
-        next: Height,
-    ) -> Catalog {
+    fn of(database: Database, disk: Disk, path: PathBuf, next: Height) -> Catalog {
         disk.let_writes_wait();
         Catalog {
             inner: Arc::new(Inner {
                 database,
                 disk,
                 path,
-                supports,
                 next: AtomicU64::new(next),
                 edits_unsynced: AtomicU64::new(0),
                 calls_unsynced: AtomicU64::new(0),
@@ -255,16 +243,8 @@ impl Catalog {
     }
 
     /// Creates the tables of a new file, or checks the version of an existing one; returns the next height.
-    fn prepare(
-        database: &Database,
-        path: &Path,
-        supports: FeatureLevel,
-    ) -> Result<Height, CatalogError> {
-        if let Some(next) = Self::check_version(database, path, supports)? {
-            let mut transaction = database.begin_write()?;
-            transaction.set_quick_repair(true);
-            tables::note_support(&transaction, supports)?;
-            transaction.commit()?;
+    fn prepare(database: &Database, path: &Path) -> Result<Height, CatalogError> {
+        if let Some(next) = Self::check_version(database, path)? {
             return Ok(next);
         }
         let mut transaction = database.begin_write()?;
@@ -275,17 +255,11 @@ impl Catalog {
     }
 
     /// Checks that this version would have written the same file. Returns its next height; `None` if it is new.
-    fn check_version(
-        database: &Database,
-        path: &Path,
-        supports: FeatureLevel,
-    ) -> Result<Option<Height>, CatalogError> {
-        let rebuild = |why| CatalogError::Rebuild {
+    fn check_version(database: &Database, path: &Path) -> Result<Option<Height>, CatalogError> {
+        let other_format = |found, read| CatalogError::Outdated {
             path: path.to_owned(),
-            why,
+            why: format!("it has format {found}, this version reads {read}"),
         };
-        let other_format =
-            |found, read| rebuild(format!("it has format {found}, this version reads {read}"));
         let transaction = database.begin_read()?;
         match storage::file_format(&transaction)? {
             None => return Ok(None),
@@ -296,13 +270,7 @@ impl Catalog {
         if format != tables::FORMAT {
             return Err(other_format(format, tables::FORMAT));
         }
-        match Snapshot::new(transaction)?.outdated_for(supports)? {
-            Some(why) => Err(CatalogError::Outdated {
-                path: path.to_owned(),
-                why,
-            }),
-            None => Ok(Some(next)),
-        }
+        Ok(Some(next))
     }
 
     /// The height of the last block applied; `None` before the founding block.

@@ -6,6 +6,7 @@
 mod adding;
 mod blocks;
 mod labels;
+pub(crate) mod levels;
 mod originals;
 mod removal;
 mod reread;
@@ -16,7 +17,6 @@ mod versions;
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinfolio_edits::ids::FileHash;
-use kinfolio_edits::level::FeatureLevel;
 use kinfolio_edits::merge::{Author, Names, PreviousValues};
 use kinfolio_edits::payload::{DecodeError, DecodedEdit, EditContext, LibraryEdit, PhotoChange};
 use kinfolio_edits::upload_note::UploadNote;
@@ -30,6 +30,7 @@ use crate::working::{WORKING_MAX, Working};
 use crate::writing::Tables;
 pub(super) use blocks::BlockReplay;
 pub use blocks::Source;
+pub(crate) use levels::Levels;
 
 /// A state, with the photos that are being changed.
 pub(super) struct Replay<'t> {
@@ -95,18 +96,24 @@ impl<'t> Replay<'t> {
         };
         self.newer += u64::from(says_more);
         let mut place = EditOrigin { context, ..place };
+        let device = place.author.stamp.edit().device;
+        self.state.member_versions.note_edit(device, context.rules);
+        let Some(edit) = place.rights.allow(edit) else {
+            return Ok(());
+        };
+        let Some(rules) = self.state.levels.rules_of(&place, &edit) else {
+            return Ok(());
+        };
+        place.author.rules = rules;
         // The values in all other edits come from files.
         let is_by_person = matches!(
             edit,
             LibraryEdit::Change { .. } | LibraryEdit::Settings(_) | LibraryEdit::Place(_)
         );
-        if is_by_person && place.author.level >= FeatureLevel::LATER_CHANGE_COUNTS {
+        if is_by_person && rules.later_change_counts {
             place.author.written_ms = context.written_ms;
         }
         let place = &place;
-        let Some(edit) = place.rights.allow(edit) else {
-            return Ok(());
-        };
         self.was_wide |= super::pending::reach(&edit).is_none();
         self.apply(place, edit, payload)?;
         self.keep_siblings(place)
@@ -120,24 +127,13 @@ impl<'t> Replay<'t> {
     ) -> Result<(), CatalogError> {
         match edit {
             LibraryEdit::PhotoAdded(photo) => self.add_file(place, &photo, payload),
-            LibraryEdit::FileChanged(_)
-            | LibraryEdit::ContentsRead(..)
-            | LibraryEdit::FilesMoved(_)
-                if place.author.level < FeatureLevel::VERSIONS =>
-            {
-                Ok(())
-            }
             LibraryEdit::FileChanged(change) => self.file_changed(place, &change, payload),
             LibraryEdit::ContentsRead(id, contents) => {
                 self.take_contents(place, &id, &contents, payload)
             }
             LibraryEdit::FilesMoved(moved) => self.files_moved(place, &moved),
-            // Devices with older versions do not know these edits either.
-            LibraryEdit::Change { change, .. } if place.author.level < change.level() => Ok(()),
             LibraryEdit::Change { photos, change } => self.change(place, &photos, &change, payload),
-            LibraryEdit::Found { .. } if place.author.level < FeatureLevel::FOUND_VALUES => Ok(()),
             LibraryEdit::Found { photos, change } => self.found(place, &photos, &change, payload),
-            LibraryEdit::Reread { .. } if place.author.level < FeatureLevel::READ_AGAIN => Ok(()),
             LibraryEdit::Reread {
                 revision,
                 photos,
@@ -195,13 +191,9 @@ impl<'t> Replay<'t> {
             }
             LibraryEdit::InPlace { originals } => self.in_place(place, &originals),
             LibraryEdit::Purged { photos } => self.purge(place, &photos),
-            LibraryEdit::Uploads(_) if place.author.level < FeatureLevel::PHONES => Ok(()),
             LibraryEdit::Uploads(notes) => notes
                 .iter()
                 .try_for_each(|note| self.note_upload(place, note)),
-            LibraryEdit::Delivered { .. } if place.author.level < FeatureLevel::WHOLE_PHOTOS => {
-                Ok(())
-            }
             LibraryEdit::Delivered { photos } => self.delivered(place, &photos),
             LibraryEdit::FoundIn { photos, folder } => self.found_in(place, &photos, &folder),
             LibraryEdit::Settings(change) => {
@@ -213,11 +205,6 @@ impl<'t> Replay<'t> {
                     .change_places(|log| log.write(&place.author, change))?;
                 self.state.put_payload(place.at(), payload)?;
                 self.step(place, None)
-            }
-            LibraryEdit::FolderInPlace { .. }
-                if place.author.level < FeatureLevel::FOLDERS_IN_PLACE =>
-            {
-                Ok(())
             }
             LibraryEdit::FolderInPlace { record, taken_from } => {
                 let device = place.author.stamp.edit().device;
@@ -244,14 +231,7 @@ impl<'t> Replay<'t> {
                 let device = place.author.stamp.edit().device;
                 self.state.put_cloud_link(device, id, step)
             }
-            LibraryEdit::Supports(level) => {
-                let device = place.author.stamp.edit().device;
-                self.state.put_supported(device, level);
-                if level >= FeatureLevel::OWN_PLACES {
-                    self.state.put_update(place.author.stamp)?;
-                }
-                Ok(())
-            }
+            LibraryEdit::Nothing | LibraryEdit::Supports(_) => Ok(()),
         }
     }
 

@@ -6,7 +6,6 @@
 
 use kinfolio_chain::{BlockHash, EditId, Height};
 use kinfolio_edits::ids::FileHash;
-use kinfolio_edits::level::FeatureLevel;
 use redb::{ReadTransaction, WriteTransaction};
 
 use crate::CatalogError;
@@ -15,7 +14,7 @@ use crate::storage::{self, AnyTable, Key, ReadableTable as _, Table, TableDefini
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt. Unlike
 /// [`storage::FILE_FORMAT`], it is a part of checkpoints and of the state hash.
-pub(super) const FORMAT: u64 = 33;
+pub(super) const FORMAT: u64 = 34;
 
 pub(super) type Id = &'static [u8; 32];
 pub(super) type Device = &'static [u8; 16];
@@ -74,7 +73,8 @@ pub(super) const PURGED: TableDefinition<(u64, Id), ()> = table!("purged");
 /// (Photo, backup's address) → how often the backup's copy of its original was reported missing or damaged.
 pub(super) const LOSSES: TableDefinition<(Id, &str), u64> = table!("losses");
 /// [`SETTINGS_KEY`] → [`kinfolio_edits::settings::Settings`], absent while all have their defaults; [`LEVELS_KEY`] →
-/// [`kinfolio_edits::level::Levels`]; [`WRITERS_KEY`] → the last writer of each setting; [`ALBUMS_KEY`] →
+/// [`crate::replay::Levels`]; [`MEMBER_VERSIONS_KEY`] → [`crate::MemberVersions`];
+/// [`WRITERS_KEY`] → the last writer of each setting; [`ALBUMS_KEY`] →
 /// [`kinfolio_edits::album::AlbumLog`]; [`FOLDERS_KEY`] → the [`crate::BackupFolder`] of each device;
 /// [`IN_PLACE_KEY`] → [`crate::FolderLog`]; [`STANDINGS_KEY`] → [`crate::Standings`]; [`CLOUD_LINKS_KEY`] →
 /// [`kinfolio_edits::cloud_link::CloudLinks`]; [`PAUSED_ACCESS_KEY`] → [`crate::PausedAccess`]; and a row
@@ -118,6 +118,7 @@ pub(super) const META: TableDefinition<&str, u64> = table!("meta");
 /// Keys of [`SETTINGS`].
 pub(super) const SETTINGS_KEY: &str = "household";
 pub(super) const LEVELS_KEY: &str = "levels";
+pub(super) const MEMBER_VERSIONS_KEY: &str = "member versions";
 /// For each device, the height that it had seen when it wrote its last batch.
 pub(super) const HEARD_KEY: &str = "heard";
 pub(super) const ALBUMS_KEY: &str = "albums";
@@ -130,8 +131,6 @@ pub(super) const WRITERS_KEY: &str = "writers";
 /// The [`kinfolio_edits::own_place::PlaceLog`], and the places that it results in.
 pub(super) const PLACE_LOG_KEY: &str = "place log";
 pub(super) const PLACES_KEY: &str = "places";
-/// The edit with which each device first announced [`FeatureLevel::OWN_PLACES`].
-pub(super) const UPDATES_KEY: &str = "updates";
 
 /// Keys of [`META`].
 pub(super) const META_FORMAT: &str = "format";
@@ -145,14 +144,6 @@ pub(super) const META_UNKNOWN: &str = "unknown";
 pub(super) const META_NEWER: &str = "newer";
 /// Number of files in [`VERSIONS`] that are not purged; never 0.
 pub(super) const META_VERSIONS: &str = "versions";
-/// The highest feature level supported by the version that wrote the rows.
-pub(super) const META_SUPPORTS: &str = "supports";
-/// The [`EDITS_REVISION`] of the version that has counted [`META_NEWER`]; version 0.5 has none. It is absent while
-/// that count is 0, so that versions which understand all edits compute the same hash of the state.
-pub(super) const META_EDITS: &str = "edits";
-
-/// Raise it whenever a version learns a new kind of edit, so that the edits which it has skipped before are applied.
-pub(super) const EDITS_REVISION: u64 = 1;
 
 /// All tables. The state hash has them in this order, and a checkpoint names them by their positions.
 pub(super) static ALL: &[AnyTable] = &[
@@ -209,16 +200,6 @@ pub(super) fn create(transaction: &WriteTransaction) -> Result<(), CatalogError>
     let mut meta = META.write(transaction)?;
     meta.insert(META_FORMAT, FORMAT)?;
     meta.insert(META_NEXT, 0)?;
-    Ok(())
-}
-
-/// Records that a version with this feature level would have written the same rows.
-pub(super) fn note_support(
-    transaction: &WriteTransaction,
-    supports: FeatureLevel,
-) -> Result<(), CatalogError> {
-    let mut meta = META.write(transaction)?;
-    meta.insert(META_SUPPORTS, u64::from(supports.0))?;
     Ok(())
 }
 

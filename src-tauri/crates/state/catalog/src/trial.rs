@@ -11,7 +11,7 @@ use crate::pending_rights::Rights;
 use crate::replay::{BlockReplay, Source};
 use crate::storage::Writer;
 use crate::writing::Tables;
-use crate::{CatalogError, FeatureLevel, FileHash, View};
+use crate::{CatalogError, FileHash, View};
 
 /// The height of the first trial, above all pending batches.
 const FIRST_TRIAL: Height = 2 * PENDING;
@@ -47,7 +47,7 @@ impl View {
         let overlay = RefCell::new(reader.overlay.clone());
         let progress = AtomicU64::new(0);
         let writer = Writer::ToOverlay(reader, &overlay);
-        let mut replay = BlockReplay::on(Tables::open(writer, FeatureLevel::NEWEST, &progress)?);
+        let mut replay = BlockReplay::on(Tables::open(writer, &progress)?);
         let payloads = Vec::from_iter(payloads.iter().cloned().map(Payload::Opaque));
         let at = (FIRST_TRIAL + self.trials, 0);
         replay.edits(source, &payloads, at, None, Rights::All)?;

@@ -184,7 +184,7 @@ impl Update<'_> {
             buffers: &self.buffers,
             has_pending,
         };
-        let tables = Tables::open(layers, self.catalog.supports, &self.catalog.photos_changed)?;
+        let tables = Tables::open(layers, &self.catalog.photos_changed)?;
         Ok(BlockReplay::on(tables))
     }
 }

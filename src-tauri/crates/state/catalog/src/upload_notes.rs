@@ -102,7 +102,7 @@ impl View {
 
     /// Whether phones may upload. A pending change counts on its device.
     pub fn allows_phones(&self) -> Result<bool, CatalogError> {
-        Ok(self.settings()?.phones && self.levels()?.level() >= crate::FeatureLevel::PHONES)
+        Ok(self.settings()?.phones)
     }
 
     /// The SHA-1 of an original, once it is recorded.

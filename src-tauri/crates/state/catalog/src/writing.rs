@@ -11,21 +11,21 @@ mod whole_photos;
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicU64;
 
-use kinfolio_chain::{Batch, DeviceId, EditId, Height};
-use kinfolio_edits::level::{FeatureLevel, Levels};
+use kinfolio_chain::{Batch, EditId, Height};
 use kinfolio_edits::payload::ActionName;
 
 use crate::copies::Copies;
-use crate::household::read_levels;
+use crate::household::read_or_default;
 use crate::labels::Labels;
 use crate::listing::Day;
 use crate::photo_rows::WritableRows;
+use crate::replay::Levels;
 use crate::row::{self, HistoryRow, PhotoRow};
 use crate::state::{EditPosition, Step};
 use crate::storage::{ReadableTable, Table, Writer};
 use crate::tables::{Action, Device, Id};
 use crate::{CatalogError, tables};
-use crate::{FileHash, Undone};
+use crate::{FileHash, MemberVersions, Undone};
 use unlisted::Unlisted;
 use whole_photos::WholePhotoTables;
 
@@ -69,9 +69,9 @@ pub(super) struct Tables<'t> {
     pictures: Table<'t, (&'static [u8; 16], Id), ()>,
     versions: Table<'t, Id, Id>,
     pub(super) levels: Levels,
+    pub(super) member_versions: MemberVersions,
     /// See [`tables::HEARD_KEY`].
     pub(super) heard: BTreeMap<[u8; 16], Height>,
-    pub(super) supports: FeatureLevel,
     /// See [`Catalog::photos_changed`](super::Catalog::photos_changed).
     photos_changed: &'t AtomicU64,
 }
@@ -79,14 +79,13 @@ pub(super) struct Tables<'t> {
 impl<'t> Tables<'t> {
     pub(super) fn open(
         transaction: Writer<'t>,
-        supports: FeatureLevel,
         photos_changed: &'t AtomicU64,
     ) -> Result<Self, CatalogError> {
         let settings = transaction.open_table(tables::SETTINGS)?;
         Ok(Tables {
-            levels: read_levels(&settings)?,
-            heard: super::household::read_or_default(&settings, tables::HEARD_KEY)?,
-            supports,
+            levels: read_or_default(&settings, tables::LEVELS_KEY)?,
+            member_versions: read_or_default(&settings, tables::MEMBER_VERSIONS_KEY)?,
+            heard: read_or_default(&settings, tables::HEARD_KEY)?,
             photos_changed,
             photos: WritableRows::open(transaction)?,
             by_time: transaction.open_table(tables::BY_TIME)?,
@@ -135,18 +134,17 @@ impl<'t> Tables<'t> {
         for (key, more) in counted {
             let before = self.meta.get(key)?.map_or(0, |guard| guard.value());
             self.meta.insert(key, before + more)?;
-            if key == tables::META_NEWER && more > 0 {
-                self.meta
-                    .insert(tables::META_EDITS, tables::EDITS_REVISION)?;
-            }
         }
-        self.write_levels()?;
-        self.settings.insert(
-            tables::HEARD_KEY,
-            row::encode(&self.heard, "settings")?.as_slice(),
-        )?;
-        self.meta
-            .insert(tables::META_SUPPORTS, u64::from(self.supports.0))?;
+        for (key, row) in [
+            (tables::LEVELS_KEY, row::encode(&self.levels, "settings")?),
+            (
+                tables::MEMBER_VERSIONS_KEY,
+                row::encode(&self.member_versions, "settings")?,
+            ),
+            (tables::HEARD_KEY, row::encode(&self.heard, "settings")?),
+        ] {
+            self.settings.insert(key, row.as_slice())?;
+        }
         self.meta.insert(tables::META_NEXT, next)?;
         if let Some(tip) = tip {
             self.meta.insert(tables::META_TIP, tip)?;
@@ -189,11 +187,6 @@ impl<'t> Tables<'t> {
             None => self.upload_notes.remove(&key[..])?,
         };
         Ok(())
-    }
-
-    /// Records which feature level a device supports.
-    pub(super) fn put_supported(&mut self, device: DeviceId, level: FeatureLevel) {
-        self.levels.announce(device, level);
     }
 
     /// A photo's row.

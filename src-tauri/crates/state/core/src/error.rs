@@ -91,11 +91,6 @@ pub enum LibraryError {
         /// Why the name is not allowed.
         reason: &'static str,
     },
-    /// A device that votes runs a version that would not understand the change.
-    #[error(
-        "another device runs an older version of Kinfolio, or was not online since its update: update and start that device, then try again"
-    )]
-    OutdatedDevices,
     /// No photo has this id.
     #[error("there is no photo with the id {id}: search for it again")]
     PhotoUnknown {

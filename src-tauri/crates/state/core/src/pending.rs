@@ -10,12 +10,8 @@ mod devices;
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
-use kinfolio_catalog::FeatureLevel;
-use kinfolio_node::{
-    Bundle, BundleError, BundlePlan, DeviceId, EditRange, Holding, Intake, Node, Role,
-};
+use kinfolio_node::{Bundle, BundleError, BundlePlan, DeviceId, EditRange, Holding, Intake, Node};
 
-use crate::Core;
 use crate::error::{LibraryError, Result};
 use crate::gate::Gate;
 pub(crate) use devices::FromDevices;
@@ -149,26 +145,6 @@ async fn passes(gate: &mut Gate, bundle: &Bundle) -> Result<bool> {
         }
     }
     Ok(true)
-}
-
-/// The name of a voter whose version may not understand the *notes* in which a batch names the pending edits that its
-/// author had seen. As long as there is such a voter, no pending edits of other devices are taken. `updated` has the
-/// devices that have just shown that they know bundles.
-pub fn outdated_voter(core: &Core, updated: &BTreeSet<DeviceId>) -> Result<Option<String>> {
-    let view = core.projection().view();
-    let status = core.node().status();
-    let levels = view.levels()?;
-    let is_updated = |device| {
-        device == status.device.id
-            || updated.contains(&device)
-            || levels.announced_by(device).max(Some(levels.level()))
-                >= Some(FeatureLevel::SEEN_PENDING)
-    };
-    let outdated = status
-        .members
-        .iter()
-        .find(|member| member.role == Role::Voter && !is_updated(member.id));
-    Ok(outdated.map(|member| member.name.clone()))
 }
 
 /// Reads the batches that `plan` names from this device's pending log, and encodes them as a bundle.

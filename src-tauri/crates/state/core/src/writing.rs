@@ -1,19 +1,15 @@
 //! Writes edits to the ledger.
 //!
-//! [`submit`] is the way in for every edit of this device. The other modules handle special cases around it: kinds of
-//! edit that older devices would not understand ([`feature_level`]), changes that the gate has held ([`held`]), purges
-//! that conflict with other work ([`purge_conflict`]), [`reports`] of stolen devices, the progress of
-//! [`large_changes`], and a [`wrong_clock`].
+//! [`submit`] is the way in for every edit of this device. The other modules handle special cases around it: changes
+//! that the gate has held ([`held`]), purges that conflict with other work ([`purge_conflict`]), [`reports`] of stolen
+//! devices, the progress of [`large_changes`], and a [`wrong_clock`].
 
-pub mod feature_level;
 pub mod held;
 pub mod large_changes;
 pub mod purge_conflict;
 pub mod reports;
 pub mod submit;
 pub mod wrong_clock;
-
-use std::sync::atomic::AtomicBool;
 
 use tokio::sync::{Mutex, MutexGuard};
 
@@ -22,8 +18,6 @@ use large_changes::LargeChanges;
 /// What the tasks that write edits on this device share.
 #[derive(Default)]
 pub struct Writing {
-    /// Whether the ledger records the feature level that this version supports.
-    is_level_announced: AtomicBool,
     large_changes: LargeChanges,
     exclusive: Mutex<()>,
 }

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ids::{ActionId, ActionName};
 use crate::label::{LabelKind, LabelRename};
-use crate::level::FeatureLevel;
+use crate::rules::MergeRules;
 
 /// The height of the first pending batch. The others follow it, and no chain ever reaches it.
 pub const PENDING: Height = 1 << 40;
@@ -110,6 +110,11 @@ impl Seen {
             pending: pending.iter().map(|&edit| Stamp::new(edit, 0)).collect(),
         }
     }
+
+    /// Whether it names any pending edits.
+    pub fn has_pending(&self) -> bool {
+        !self.pending.is_empty()
+    }
 }
 
 /// The author of an edit, and what it had seen when it wrote the edit.
@@ -119,8 +124,8 @@ pub struct Author {
     pub stamp: Stamp,
     /// What the author had seen.
     pub seen: Seen,
-    /// The feature level whose rules apply to the edit.
-    pub level: FeatureLevel,
+    /// The rules by which the edit is merged.
+    pub rules: MergeRules,
     /// When a person made the change, in Unix milliseconds. `None` where the ledger's order counts instead.
     pub written_ms: Option<i64>,
 }

@@ -15,7 +15,6 @@ pub mod held;
 pub mod ids;
 pub mod instant;
 pub mod label;
-pub mod level;
 pub mod merge;
 pub mod own_place;
 pub mod paused_access;
@@ -23,6 +22,7 @@ pub mod payload;
 pub mod people;
 pub mod photo;
 mod register;
+pub mod rules;
 pub mod settings;
 mod settings_error;
 mod span;
@@ -45,7 +45,6 @@ pub use guess::{Answer, Guess, GuessSource};
 pub use held::{HeldChange, HeldId};
 pub use ids::{ActionId, FileHash, ImportId};
 pub use label::{LabelError, LabelKind, LabelRename};
-pub use level::{FeatureLevel, Levels};
 pub use own_place::{OwnPlace, PlaceChange};
 pub use paused_access::{PausedAccess, SecretHashes};
 pub use payload::version;
@@ -58,6 +57,7 @@ pub use photo::{
     Action, ActionKind, Conflict, Field, FieldValue, HistoryEntry, HistoryEvent, LabelCount,
     MonthCount, Part, PhotoFile, TimelineRow, Undone, Written,
 };
+pub use rules::RulesVersion;
 pub use settings::{
     Placement, Setting, SettingConflict, Settings, SettingsChange, SettingsError, Span,
 };

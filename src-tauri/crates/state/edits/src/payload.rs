@@ -20,9 +20,9 @@ use crate::held::{HeldChange, HeldId};
 pub use crate::ids::ActionName;
 use crate::ids::{ActionId, FileHash, ImportId};
 use crate::label::{LabelKind, LabelRename};
-use crate::level::FeatureLevel;
 use crate::own_place::PlaceChange;
 use crate::paused_access::{PausedAccess, SecretHashes};
+use crate::rules::RulesVersion;
 use crate::settings::SettingsChange;
 use crate::standing::Report;
 use crate::upload_note::{SenderId, UploadNote};
@@ -47,8 +47,7 @@ pub enum LibraryEdit {
         change: PhotoChange,
     },
     /// Details from a file whose photo is already in the library. Labels are added and empty values are filled.
-    /// Existing values stay, and different ones from the file are kept beside them as conflicts. Needs
-    /// [`FeatureLevel::FOUND_VALUES`].
+    /// Existing values stay, and different ones from the file are kept beside them as conflicts.
     Found {
         /// Which photos.
         photos: Vec<FileHash>,
@@ -56,7 +55,7 @@ pub enum LibraryEdit {
         change: PhotoChange,
     },
     /// A later version has read the files of photos again. The result replaces what was read before, once per photo
-    /// and revision. Changes by people stay. Needs [`FeatureLevel::READ_AGAIN`].
+    /// and revision. Changes by people stay.
     Reread {
         /// The [`READING_REVISION`](kinfolio_metadata::READING_REVISION) of that version.
         revision: u32,
@@ -69,8 +68,7 @@ pub enum LibraryEdit {
     /// work on the photo, and cannot be undone.
     Drawn(FileHash, Drawing),
     /// Another program has changed a sidecar, or has made a file into one that the library has. A new file has this in
-    /// [`PhotoAdded::change`]. It is no work on the photo, and cannot be undone. This and the next two need
-    /// [`FeatureLevel::VERSIONS`].
+    /// [`PhotoAdded::change`]. It is no work on the photo, and cannot be undone.
     FileChanged(Box<FileChange>),
     /// The contents of a file that was added without them. The first of these edits counts.
     ContentsRead(FileHash, Box<Contents>),
@@ -151,37 +149,39 @@ pub enum LibraryEdit {
         photos: Vec<FileHash>,
     },
     /// A further source has brought the files of these photos, and was told that they are there. Undoing their import
-    /// no longer moves them to the trash. Needs [`FeatureLevel::WHOLE_PHOTOS`].
+    /// no longer moves them to the trash.
     Delivered {
         /// Which photos.
         photos: Vec<FileHash>,
     },
-    /// The files of these photos were also found in another folder. Needs [`FeatureLevel::FOLDERS`].
+    /// The files of these photos were also found in another folder.
     FoundIn {
         /// Which photos.
         photos: Vec<FileHash>,
         /// The folder, relative to the imported path.
         folder: String,
     },
-    /// Notes about the uploads of phones. Needs [`FeatureLevel::PHONES`].
+    /// Notes about the uploads of phones.
     Uploads(Vec<UploadNote>),
-    /// The author has found the backup in a folder. Needs [`FeatureLevel::BACKUP_FOLDERS`].
+    /// The author has found the backup in a folder.
     BackupFound(BackupFolder),
-    /// The author describes one of its folders in place. Needs [`FeatureLevel::FOLDERS_IN_PLACE`].
+    /// The author describes one of its folders in place.
     FolderInPlace {
         /// The folder.
         record: Box<FolderRecord>,
         /// The device that had it before, if the author has taken it over.
         taken_from: Option<DeviceId>,
     },
-    /// One of the household's own places is made, changed or removed. Needs [`FeatureLevel::OWN_PLACES`].
+    /// One of the household's own places is made, changed or removed.
     Place(PlaceChange),
     /// Household settings are changed.
     Settings(SettingsChange),
     /// An action is undone, on each photo except for values that have changed since.
     Undo(ActionName),
-    /// The highest feature level that the author supports.
-    Supports(FeatureLevel),
+    /// Changes nothing. It shows that the author is there, and by which rules it writes.
+    Nothing,
+    /// The feature level that the author supported. Only ledgers of the formats 2 to 5 have it.
+    Supports(u32),
     /// An edit waits. Undoing the action in whose context it is written discards it.
     Held(Box<HeldChange>),
     /// These changes no longer wait. What is applied of them is written beside this edit.
@@ -212,13 +212,15 @@ pub struct EditContext {
     pub action: Option<ActionId>,
     /// When it was written, in Unix milliseconds by its author's clock; `None` if no user caused it.
     pub written_ms: Option<i64>,
-    /// The phone on which a person made it. This needs [`crate::FeatureLevel::PHONES_IN_HISTORY`].
+    /// The phone on which a person made it.
     pub phone: Option<SenderId>,
+    /// The rules by which it was written. The parts of an adopted edit keep those of the original.
+    pub rules: RulesVersion,
 }
 
 impl LibraryEdit {
-    /// The edits that say that originals are in place, for one batch. They need no feature level: older versions skip
-    /// the second one, and learn from the first that the author has no copy.
+    /// The edits that say that originals are in place, for one batch. The first says that the author has no copy of
+    /// its own.
     pub fn left_in_place(originals: &[FileHash]) -> [Bytes; 2] {
         let originals = originals.to_vec();
         let lost = Self::Lost {
@@ -351,6 +353,6 @@ pub struct PhotoAdded {
     /// Its whole XMP sidecar, packed, or empty. An export merges the current details into it.
     pub sidecar: Vec<u8>,
     /// How it came from another file, if it is a new version of a photo. The photo's values then follow this change,
-    /// and those above count only for devices that do not know versions.
+    /// and those above count only if the change does not make it one.
     pub change: Option<Box<FileChange>>,
 }

@@ -151,7 +151,7 @@ pub struct SettingsChange {
     pub scrub_every: Option<Span>,
     /// [`Settings::prune_after`]
     pub prune_after: Option<Option<Span>>,
-    /// [`Settings::time_zone`]. Needs [`FeatureLevel::TIME_ZONE`](crate::FeatureLevel::TIME_ZONE).
+    /// [`Settings::time_zone`].
     pub time_zone: Option<Option<String>>,
     /// [`Settings::placement`] of these devices.
     pub placements: BTreeMap<DeviceId, Placement>,
@@ -159,17 +159,17 @@ pub struct SettingsChange {
     pub fields: BTreeMap<String, Option<FieldType>>,
     /// [`Settings::searches`] to save, or to remove (`None`).
     pub searches: BTreeMap<String, Option<String>>,
-    /// [`Settings::tokens`]. Needs [`FeatureLevel::TOKENS`](crate::FeatureLevel::TOKENS).
+    /// [`Settings::tokens`].
     pub tokens: TokenChanges,
     /// [`Settings::secrets_version`]. Needs the same.
     pub secrets_version: Option<u64>,
-    /// [`Settings::public_address`]. Needs [`FeatureLevel::ALBUM_SETTINGS`](crate::FeatureLevel::ALBUM_SETTINGS).
+    /// [`Settings::public_address`].
     pub public_address: Option<Option<String>>,
-    /// [`Settings::phones`]. Needs [`FeatureLevel::PHONES`](crate::FeatureLevel::PHONES).
+    /// [`Settings::phones`].
     pub phones: Option<bool>,
     /// Settings of albums, each with the album's name. Needs the same.
     pub albums: Vec<(String, AlbumSetting)>,
-    /// [`Settings::recognition`]. Needs [`FeatureLevel::RECOGNITION`](crate::FeatureLevel::RECOGNITION).
+    /// [`Settings::recognition`].
     pub recognition: RecognitionChange,
     /// Birthdays to set or to remove, each with the person's name. Needs the same.
     pub birthdays: Vec<(String, Option<Birthday>)>,

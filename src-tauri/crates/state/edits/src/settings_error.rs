@@ -29,11 +29,6 @@ pub enum SettingsError {
     /// There is no such time zone.
     #[error("{0:?} is not a time zone: write the name of one, for example Europe/Berlin, or none")]
     TimeZone(String),
-    /// Other devices run older versions, which do not know the setting.
-    #[error(
-        "the time zone can be set once all devices of the household are updated: `kinfolio devices` lists them"
-    )]
-    TimeZoneTooEarly,
     /// A field is invalid.
     #[error(transparent)]
     Field(#[from] FieldError),

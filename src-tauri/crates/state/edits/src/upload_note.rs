@@ -33,6 +33,6 @@ pub enum UploadNote {
     Inbox(SenderId, String, Option<InboxFile>),
     /// A session of a sender's app has received the changes up to a height.
     Synced(SenderId, u64, Height),
-    /// A sender's app fills the album with this name. From [`crate::FeatureLevel::WHOLE_PHOTOS`] on.
+    /// A sender's app fills the album with this name.
     Album(SenderId, String),
 }

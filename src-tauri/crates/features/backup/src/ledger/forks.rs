@@ -8,7 +8,7 @@
 use kinfolio_backup_branches::segments::{intact_copies, last_where};
 use kinfolio_backup_branches::{BranchRange, Fork, record_forks};
 use kinfolio_backup_store::BackupStore;
-use kinfolio_catalog::{FeatureLevel, LibraryEdit};
+use kinfolio_catalog::LibraryEdit;
 use kinfolio_core::error::Result;
 use kinfolio_core::writing::submit::send;
 use kinfolio_environment::threads::block_in_place;
@@ -93,7 +93,7 @@ pub(super) async fn record(
     Ok(())
 }
 
-/// Writes a harmless edit if this device is the only voter. The caller has found that the backup is ahead.
+/// Writes an empty edit if this device is the only voter. The caller has found that the backup is ahead.
 ///
 /// No other device will ever bring the missing blocks then. A new local block differs from the backup's, so [`detect`]
 /// finds a fork, and the edits in the missing blocks are adopted.
@@ -102,8 +102,7 @@ pub(super) async fn diverge_if_sole_voter(backup: &Backup) -> Result<()> {
     let voters = status.members.iter().filter(|member| member.role.votes());
     if status.quorum && backup.may_record() && voters.map(|member| member.id).eq([status.device.id])
     {
-        let edit = LibraryEdit::Supports(FeatureLevel::NEWEST);
-        send(backup, vec![edit.encode()]).await?;
+        send(backup, vec![LibraryEdit::Nothing.encode()]).await?;
     }
     Ok(())
 }

@@ -87,6 +87,21 @@ pub(super) async fn add(
     Ok(())
 }
 
+/// Gives the restored ledger of an older version its first edit with today's rules, before all its pending edits.
+/// Without it, the epoch would lower the feature level to 1, and a title that a lost PC had pending would be skipped.
+pub(super) async fn add_first_edit(node: &Node, view: &View) -> Result<()> {
+    if view.snapshot().member_versions()?.are_all_edits_older() {
+        add(
+            node,
+            view,
+            EditOrder::First,
+            vec![LibraryEdit::Nothing.encode()],
+        )
+        .await?;
+    }
+    Ok(())
+}
+
 /// Marks gaps as handled in the ledger, and returns the messages of those that no earlier restore of this history has
 /// handled. Each gap comes with a text that identifies it.
 pub(super) async fn mark_handled(

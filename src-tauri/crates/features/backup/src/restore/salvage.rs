@@ -128,6 +128,7 @@ impl Source<'_> {
         let waiting = waiting_messages(&view, &others)?;
         drop(view);
         // The edits above may have hidden the only hidden photos, so this needs a new view.
+        gap::add_first_edit(node, &self.view().await?).await?;
         let is_paused = access::close(root, node, &self.view().await?).await?;
         // Without a gap nothing is left out, and the status alone says that access is paused.
         if is_paused && has_gap {

@@ -13,13 +13,12 @@
 //! not bring back a value that the file got in between.
 
 use kinfolio_catalog::{
-    FeatureLevel, FileChange, FileHash, FileValues, LibraryEdit, PhotoAdded, PhotoChange,
-    PictureEdit, View, version,
+    FileChange, FileHash, FileValues, LibraryEdit, PhotoAdded, PhotoChange, PictureEdit, View,
+    version,
 };
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::earlier_values::Past;
 use kinfolio_core::replacement::Relation;
-use kinfolio_core::writing::feature_level;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_ingest_pipeline::{Prepared, SourceFile};
 use kinfolio_messages::Message;
@@ -151,18 +150,14 @@ impl Admission {
         if earlier.relation == Relation::Other && !was_in_place {
             return Ok(Inheritance::Nothing);
         }
-        // The values together with the sidecars are preferred. But a record without contents, as below
-        // `FeatureLevel::VERSIONS`, has no values at all and cannot be a version.
+        // The values together with the sidecars are preferred. But a record without contents has no values at all,
+        // and cannot be a version.
         let own_values = record.metadata.contents.as_ref().map(|all| &all.values);
         let values = source
             .and_then(|file| file.values.as_ref())
             .filter(|_| own_values.is_some())
             .or(own_values);
-        // A version with an edited picture, or one from a phone, needs a higher feature level than other versions.
-        let is_supported = earlier.relation == Relation::Version && source.is_some()
-            || feature_level::level(&self.ingest)? >= FeatureLevel::EDITED_VERSIONS;
-        let is_version =
-            earlier.is_same_shot() && earlier.may_join && is_supported && !photo.purged;
+        let is_version = earlier.is_same_shot() && earlier.may_join && !photo.purged;
         if let Some(values) = values.filter(|_| is_version) {
             return Ok(Inheritance::Version(Box::new(values.clone())));
         }

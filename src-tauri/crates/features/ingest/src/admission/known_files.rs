@@ -11,14 +11,12 @@
 use std::path::Path;
 
 use kinfolio_catalog::{
-    Contents, FeatureLevel, FileHash, FileValues, LibraryEdit, PhotoChange, PhotoFile, View,
-    version,
+    Contents, FileHash, FileValues, LibraryEdit, PhotoChange, PhotoFile, View, version,
 };
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::earlier_values::Past;
 use kinfolio_core::reading::labels::may_be_shared;
 use kinfolio_core::replacement::{Content, Relation};
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::edit_context;
 use kinfolio_formats::Described;
 use kinfolio_formats::xmp::packed;
@@ -66,9 +64,7 @@ impl Admission {
             None => self.moved_version(id, &source.path).await?,
         };
         let is_replacement = id_at_path.is_some_and(|earlier| earlier != id);
-        if values.is_none() && !is_replacement
-            || feature_level::level(&self.ingest)? < FeatureLevel::VERSIONS
-        {
+        if values.is_none() && !is_replacement {
             return Ok(());
         }
         // The change is recorded already if the path last had the same file with the same values.

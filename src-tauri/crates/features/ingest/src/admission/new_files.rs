@@ -7,7 +7,6 @@
 use kinfolio_catalog::{Adjustments, LibraryEdit, PhotoAdded, PhotoChange};
 use kinfolio_core::error::Result;
 use kinfolio_core::household::settings::settings;
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::edit_context;
 use kinfolio_formats::details::AlbumMembership;
 use kinfolio_ingest_pipeline::Prepared;
@@ -39,9 +38,6 @@ impl Admission {
     /// then the file is admitted as a duplicate.
     pub(super) async fn admit_new(&mut self, mut file: Prepared) -> Result<Verdict> {
         let ingest = self.ingest.clone();
-        let is_first = !std::mem::replace(&mut self.has_announced, true);
-        record::announce_level(&ingest, &file, is_first).await?;
-
         let Some(claim) = self.claim(&ingest, file.id).await? else {
             return self.admit_duplicate(file.into_known()).await;
         };
@@ -102,7 +98,6 @@ impl Admission {
             tags: &policy.tags,
             albums: &policy.albums,
             fields: &settings(&self.ingest).fields,
-            level: feature_level::level(&self.ingest)?,
         };
         let mut warnings = file.metadata.warnings.clone();
         warnings.extend(file.advice);

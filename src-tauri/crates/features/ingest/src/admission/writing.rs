@@ -16,10 +16,9 @@
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use kinfolio_catalog::{FeatureLevel, FileHash};
+use kinfolio_catalog::FileHash;
 use kinfolio_core::error::Result;
 use kinfolio_core::gate::{Cause, Kind};
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send_for};
 use tokio::time::Instant;
 
@@ -102,14 +101,8 @@ impl Admission {
         // A duplicate can be admitted before the first copy of its bytes has a record, so the folders come last.
         let folders = std::mem::take(&mut self.details.folders);
         let edits = self.ingest.read(move |view| folders.edits(view)).await?;
-        if !edits.is_empty()
-            && feature_level::need(&self.ingest, FeatureLevel::FOLDERS)
-                .await
-                .is_ok()
-        {
-            for edits in split_into_groups(edits) {
-                self.send(edits).await?;
-            }
+        for edits in split_into_groups(edits) {
+            self.send(edits).await?;
         }
         std::mem::take(&mut self.details.arrangements)
             .write(&self.ingest)

@@ -187,7 +187,7 @@ impl Import<'_> {
             .admission
             .pipeline(None)
             .downloading(self.plan.download)
-            .deferring(drawing::may_defer(self.ingest)?)
+            .deferring(drawing::may_defer(self.ingest))
             .unpacking(self.plan.unpack)
             .leaving_in_place(self.plan.in_place);
         let mut paths = self.plan.paths.clone();

@@ -10,10 +10,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use kinfolio_catalog::{FeatureLevel, FileHash, FileMove, LibraryEdit, PhotoFile, View};
+use kinfolio_catalog::{FileHash, FileMove, LibraryEdit, PhotoFile, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::stores::in_place::{InPlace, ListedFile, Mark, Move, key_of};
-use kinfolio_core::writing::feature_level;
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
 use kinfolio_formats::names::escaped;
 use kinfolio_ingest_pipeline::arriving;
@@ -60,7 +59,6 @@ pub(super) async fn record(ingest: &Ingest) -> Result<BTreeSet<PathBuf>> {
     if !ingest.may_record() {
         return Ok(displaced);
     }
-    let is_supported = feature_level::level(ingest)? >= FeatureLevel::VERSIONS;
     // Each pass handles only one move of each original, because the next move starts from the result of that one.
     let mut has_more = true;
     let mut have_files_moved = false;
@@ -72,16 +70,14 @@ pub(super) async fn record(ingest: &Ingest) -> Result<BTreeSet<PathBuf>> {
                 .read(move |view| plan_moves(&here, view, step))
                 .await?;
             displaced.extend(moves.displaced);
-            if is_supported {
-                has_more |= !moves.done.is_empty();
-                have_files_moved |= !moves.changes.is_empty();
-                write(ingest, moves.changes).await?;
-                let in_place = ingest.stores().in_place.clone();
-                ingest
-                    .tasks()
-                    .blocking(move || in_place.forget_moves(&moves.done))
-                    .await?;
-            }
+            has_more |= !moves.done.is_empty();
+            have_files_moved |= !moves.changes.is_empty();
+            write(ingest, moves.changes).await?;
+            let in_place = ingest.stores().in_place.clone();
+            ingest
+                .tasks()
+                .blocking(move || in_place.forget_moves(&moves.done))
+                .await?;
         }
     }
     if have_files_moved {

@@ -6,10 +6,9 @@
 use std::collections::{BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
 
-use kinfolio_catalog::{FeatureLevel, FileHash, PhotoFile, View};
+use kinfolio_catalog::{FileHash, PhotoFile, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::stores::in_place::{Absence, Instead, Location, Mark, Trace, key_of};
-use kinfolio_core::writing::feature_level;
 use kinfolio_ingest_pipeline::arriving::{self, Arrival};
 use kinfolio_ingest_pipeline::xmp_sidecars;
 use kinfolio_stores::metadata::picture_at;
@@ -113,9 +112,6 @@ pub(super) fn moved_and_changed(
 /// The files in place whose XMP sidecars have changed since they were last read.
 pub(super) fn with_changed_sidecars(ingest: &Ingest, view: &View) -> Result<BTreeSet<PathBuf>> {
     let mut changed = BTreeSet::new();
-    if feature_level::level(ingest)? < FeatureLevel::VERSIONS {
-        return Ok(changed);
-    }
     let in_place = &ingest.stores().in_place;
     // The files are grouped so that each directory is listed only once.
     let mut by_directory = HashMap::<_, Vec<_>>::new();

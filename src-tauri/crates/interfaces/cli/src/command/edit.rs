@@ -105,16 +105,10 @@ fn position(text: &str) -> Result<[f64; 2], NotAPosition> {
 }
 
 pub(crate) async fn run(api: &Api, args: &EditArgs, output: &Output) -> Result<()> {
-    if args.hide.is_some_and(Into::into) {
-        let status: LedgerStatus = api.get("/api/v1/ledger").await?;
-        for member in status.members.iter().filter(|one| one.shows_hidden) {
-            print_error(&format!(
-                "{:?} runs an older version, and shows hidden photos until you update it.",
-                member.name
-            ));
-        }
-    }
     let mut done = apply(api, args, output).await?;
+    if args.hide.is_some_and(Into::into) {
+        super::older_devices::warn_of_access(api).await;
+    }
     if !done.shown_copies.is_empty() {
         done = hide_copies(api, done, output, args.yes).await?;
     }

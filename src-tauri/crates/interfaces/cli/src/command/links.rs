@@ -112,6 +112,7 @@ pub(crate) async fn run(api: &Api, args: &LinksArgs, output: &Output) -> Result<
         Some(LinksCommand::Revoke { id }) => {
             let done: Defined = api.delete(&format!("{PATH}/{}", encoded(id))).await?;
             warn(done.state);
+            super::older_devices::warn_of_access(api).await;
             let left: Links = api.get(PATH).await?;
             let is_open = left
                 .cloud

@@ -77,6 +77,7 @@ pub(crate) async fn run(api: &Api, args: &PhonesArgs, output: &Output) -> Result
             let done: Defined = api
                 .delete(&format!("/api/v1/tokens/{}", encoded(name)))
                 .await?;
+            super::older_devices::warn_of_access(api).await;
             let mut phones = before.iter().flat_map(|all| &all.phones);
             let phone = phones.find(|phone| phone.name == *name);
             if phone.is_some_and(|phone| phone.cloud_links > 0) {

@@ -194,15 +194,7 @@ fn versions(status: &LedgerStatus) -> String {
     if status.needs_update {
         push_line!(
             text,
-            "update     the household uses a newer version of Kinfolio: {} here until you update this device; \
-            nothing is lost",
-            match status.newer_edits {
-                0 => "some changes may look different".to_owned(),
-                count => format!(
-                    "{} shown",
-                    counted(count, "change is not", "changes are not")
-                ),
-            }
+            "update     another device runs a newer version of Kinfolio: update this one; nothing is lost"
         );
     }
     if !status.unknown_settings.is_empty() {
@@ -316,14 +308,14 @@ pub(super) fn troubles(member: &MemberBody) -> Vec<String> {
     });
     let outdated = member
         .outdated
-        .then(|| format!("{name} runs an older version of Kinfolio than this device: update it"));
+        .then(|| format!("{name} runs an older version of Kinfolio, so the two exchange nothing: update and start it"));
     let reported = member.reported.map(|report| match report {
         ReportBody::Unused => format!("the removal of {name} waits for a majority: start the other devices"),
         ReportBody::Stolen => format!(
             "{name} is reported as stolen, and its removal waits for a majority: start the other devices"
         ),
     });
-    let troubles = [reported, trouble, full, clock, outdated];
+    let troubles = [reported, outdated.or(trouble), full, clock];
     troubles.into_iter().flatten().collect()
 }
 

@@ -88,6 +88,7 @@ pub(crate) async fn run(api: &Api, args: &TokensArgs, output: &Output) -> Result
                 output.agreed(&question).await?;
             }
             let done: Defined = api.delete(&format!("{PATH}/{}", encoded(name))).await?;
+            super::older_devices::warn_of_access(api).await;
             output.print(&done, |done| match done.state {
                 State::Committed => "Revoked.\n".to_owned(),
                 State::Pending => {

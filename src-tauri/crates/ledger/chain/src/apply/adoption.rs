@@ -1,7 +1,7 @@
 //! Adoption: a member signs a copy of a batch that cannot enter the chain as it is.
 //!
 //! Each copy has an incarnation of its own, which follows from the original's id. So the sequence numbers that the
-//! chain keeps anyway tell whether a batch was adopted, and older versions come to the same state.
+//! chain keeps anyway tell whether a batch was adopted.
 
 use bytes::Bytes;
 use ed25519_dalek::{Signature, SigningKey};

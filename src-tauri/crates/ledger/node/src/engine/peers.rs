@@ -8,12 +8,13 @@
 //! now reports block 700 has had an old disk image put back. It has forgotten votes, so its hello is refused until it
 //! says so itself (`missing_votes`).
 
+use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
 use kinfolio_chain::{BlockHash, ChainState, DeviceId, Height, Incarnation};
 use kinfolio_consensus::Micros;
 use kinfolio_messages::Trouble;
-use kinfolio_transport::{Hello, Sighting};
+use kinfolio_transport::{Hello, Protocol, Sighting};
 
 /// The rate limit of a device in messages, both per second and as a burst. It is far above what the consensus needs at
 /// full speed.
@@ -44,8 +45,8 @@ pub(crate) struct Peer {
     warned_at: Option<Micros>,
     /// Why this device and the peer do not work together, in words for the status.
     trouble: Option<Trouble>,
-    /// Whether the peer runs the first released version.
-    first_release: bool,
+    /// The protocol in its last hello, also if that was refused.
+    protocol: Option<Protocol>,
 }
 
 /// Whether a message is within its sender's rate limit.
@@ -215,7 +216,6 @@ impl Peers {
         peer.greeted = true;
         peer.trouble = None;
         peer.has_all_votes = hello.has_all_votes;
-        peer.first_release = hello.first_release;
         peer.incarnation = Some(current);
         peer.tip = Some((hello.height, hello.tip));
         peer.durable_height_max = hello.height;
@@ -266,11 +266,14 @@ impl Peers {
         self.known.get(&device).is_some_and(|peer| peer.greeted)
     }
 
-    /// Whether a device ran the first released version at its last hello.
-    pub(crate) fn is_first_release(&self, device: DeviceId) -> bool {
-        self.known
-            .get(&device)
-            .is_some_and(|peer| peer.first_release)
+    /// Notes the protocol in a hello of `device`.
+    pub(super) fn set_protocol(&mut self, device: DeviceId, protocol: Protocol) {
+        self.known.entry(device).or_default().protocol = Some(protocol);
+    }
+
+    /// How the version of `device` compares with this one's. `None` before its first hello.
+    pub(crate) fn version(&self, device: DeviceId) -> Option<Ordering> {
+        Some(self.known.get(&device)?.protocol?.cmp(&Protocol::OWN))
     }
 
     /// The peers that have greeted, and the backup if it can be asked.

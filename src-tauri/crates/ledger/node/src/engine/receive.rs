@@ -18,17 +18,12 @@ use super::epoch::{BranchRelation, relation};
 use super::peers::{Continuity, RateLimit};
 use super::{Action, Clock, Engine, VotingStatus};
 use crate::error::NodeError;
-use crate::messages::{self, untranslated};
+use crate::messages;
 
 /// How many bytes of fetched blocks count as one message towards the rate limit.
 const BYTES_PER_MESSAGE: u64 = 20_000;
 
 impl<S: Store> Engine<S> {
-    /// The protocol versions that this device accepts. They depend on whether the ledger has replaced the recovery key.
-    fn protocol(&self) -> Protocol {
-        Protocol::of_ledger(self.state.key_replacement().is_some())
-    }
-
     /// Sends a hello to each peer that is owed one, as soon as this incarnation is durable. If a crash undid an
     /// incarnation that a peer has seen, the next one would get the same number, which looks like a clone.
     pub(super) fn send_hellos(&mut self) {
@@ -39,8 +34,7 @@ impl<S: Store> Engine<S> {
         let (height, tip) = self.durable.tip();
         for device in std::mem::take(&mut self.outgoing.without_hello) {
             let hello = Hello {
-                protocol: self.protocol(),
-                first_release: false,
+                protocol: Protocol::OWN,
                 household: branch.household,
                 branches: self.state.branches().to_vec(),
                 incarnation: self.me.incarnation,
@@ -141,10 +135,12 @@ impl<S: Store> Engine<S> {
     /// compared, and the replica learns whether the peer counts towards a quorum.
     fn on_hello(&mut self, clock: Clock, from: DeviceId, hello: &Hello) -> Result<(), NodeError> {
         let branch = self.state.branch();
-        if let Err(error) = self.protocol().common(hello.protocol) {
-            self.refuse(from, RefusalCode::Version, error.for_other().to_string());
-            self.peers
-                .set_trouble(from, untranslated(error.to_string()));
+        self.peers.set_protocol(from, hello.protocol);
+        if hello.protocol != Protocol::OWN {
+            let for_peer = messages::about_versions(hello.protocol, Protocol::OWN);
+            self.refuse(from, RefusalCode::Version, for_peer.to_string());
+            let trouble = messages::about_versions(Protocol::OWN, hello.protocol);
+            self.peers.set_trouble(from, trouble);
             return Ok(());
         }
         if hello.household != branch.household {
@@ -217,13 +213,8 @@ impl<S: Store> Engine<S> {
         mismatch: Option<Mismatch>,
     ) -> Result<(), NodeError> {
         tracing::warn!(device = %from, ?code, detail, "another device refuses this one");
-        // The peer's hello has already shown which of the two must be updated. The peer's own text may not say that.
-        let is_explained = code == RefusalCode::Version && self.peers.trouble(from).is_some();
         if let Some(mismatch) = mismatch {
             let trouble = messages::REFUSES.with_part("why", messages::about(mismatch));
-            self.peers.set_trouble(from, trouble);
-        } else if code == RefusalCode::Version && !is_explained {
-            let trouble = messages::REFUSES.with("why", detail);
             self.peers.set_trouble(from, trouble);
         }
         // `RefusalCode::Past` needs no action: this device has already learned from the peer's hello that its disk went

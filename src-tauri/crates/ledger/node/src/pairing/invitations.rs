@@ -288,7 +288,6 @@ impl Invitations {
         self: &Arc<Self>,
         newcomer: DeviceId,
         request: &JoinRequest,
-        protocol: Protocol,
         proven: Box<dyn FnOnce() + Send>,
     ) -> Result<PairingCall, JoinRefused> {
         let mut issued = self.issued.lock();
@@ -299,8 +298,10 @@ impl Invitations {
             .check_proof(newcomer, request)
             .ok_or(JoinRefused::NoInvitation)?;
         proven();
-        let common = protocol.common(request.protocol);
-        common.map_err(|error| JoinRefused::Version(error.for_other().to_string()))?;
+        if request.protocol != Protocol::OWN {
+            let for_newcomer = crate::messages::about_versions(request.protocol, Protocol::OWN);
+            return Err(JoinRefused::Version(for_newcomer.to_string()));
+        }
         entry.release_if_abandoned();
         entry.check_usable_by(newcomer)?;
         let progress = match admission {

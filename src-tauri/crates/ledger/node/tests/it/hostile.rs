@@ -99,7 +99,6 @@ fn hello(node: &Node) -> Hello {
     let founding = node.block(0).expect("readable").expect("founded");
     Hello {
         protocol: Protocol::OWN,
-        first_release: false,
         household: status.household_id,
         branches: vec![kinfolio_chain::EpochStart {
             epoch: kinfolio_chain::EpochId(status.household_id.0),

@@ -6,9 +6,9 @@ use kinfolio_chain::config::{MEMBERS_MAX, NAME_BYTES_MAX};
 use kinfolio_chain::wire::{Reader, Writer};
 use kinfolio_chain::{Configuration, DeviceId, InvitationId, RecoveryKey};
 
-use super::versions::protocol;
 use super::{DecodeError, block, bytes, check_len, id};
 use crate::contact::{ADDRESSES_MAX, Contact};
+use crate::message::Protocol;
 use crate::pairing::{Commitment, Inviter, JoinRequest, Meeting, Welcome};
 use crate::proto;
 
@@ -52,8 +52,7 @@ fn contact(contact: proto::Contact) -> Result<Contact, DecodeError> {
 
 pub(crate) fn request_to_wire(request: JoinRequest) -> proto::JoinRequest {
     proto::JoinRequest {
-        version: request.protocol.oldest,
-        newest: request.protocol.newest,
+        version: request.protocol.0,
         invitation: bytes(&request.invitation.0),
         proof: bytes(&request.proof),
         name: request.name,
@@ -64,7 +63,7 @@ pub(crate) fn request_to_wire(request: JoinRequest) -> proto::JoinRequest {
 pub(crate) fn request(request: proto::JoinRequest) -> Result<JoinRequest, DecodeError> {
     check_len("the name", request.name.len(), NAME_BYTES_MAX)?;
     Ok(JoinRequest {
-        protocol: protocol(request.version, request.newest),
+        protocol: Protocol(request.version),
         invitation: InvitationId(id("the invitation", &request.invitation)?),
         proof: id("the proof", &request.proof)?,
         name: request.name,

@@ -163,36 +163,6 @@ fn a_refusal_with_an_unknown_reason_keeps_its_text() {
     assert_eq!(refused, Ok(expected));
 }
 
-#[test]
-fn devices_speak_the_highest_version_that_both_know() {
-    let check = |own: (u32, u32), other: (u32, u32), common: Option<u32>| {
-        let protocol = |(oldest, newest)| Protocol { oldest, newest };
-        let got = protocol(own).common(protocol(other)).ok();
-        assert_eq!(got, common, "{own:?} {other:?}");
-        assert_eq!(protocol(other).common(protocol(own)).ok(), common);
-    };
-    check((7, 7), (7, 7), Some(7));
-    check((7, 9), (7, 7), Some(7));
-    check((7, 9), (8, 11), Some(9));
-    check((8, 9), (7, 7), None);
-}
-
-#[test]
-fn the_first_release_is_recognised_by_its_missing_protocol_range() {
-    let Some(PeerMessage::Hello(hello)) = every_message().into_iter().next() else {
-        panic!("the first message is a hello");
-    };
-    for (newest, first_release) in [(7, true), (7, false), (9, false)] {
-        let hello = PeerMessage::Hello(Hello {
-            protocol: Protocol { oldest: 7, newest },
-            first_release,
-            ..hello.clone()
-        });
-        let encoded = hello.encode().unwrap().into_bytes();
-        assert_eq!(PeerMessage::decode(encoded), Ok(hello));
-    }
-}
-
 proptest! {
     #[test]
     fn the_decoder_never_panics_on_arbitrary_bytes(bytes in proptest::collection::vec(any::<u8>(), 0..400)) {

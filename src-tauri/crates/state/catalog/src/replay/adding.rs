@@ -1,7 +1,6 @@
 //! Applies the record of an added file, which may be new, known, purged, or a version of another one.
 
 use kinfolio_chain::Height;
-use kinfolio_edits::level::FeatureLevel;
 use kinfolio_edits::merge::PENDING;
 use kinfolio_edits::payload::{PhotoAdded, PhotoChange};
 
@@ -18,7 +17,7 @@ impl Replay<'_> {
         photo: &PhotoAdded,
         raw: &[u8],
     ) -> Result<(), CatalogError> {
-        let has_versions = place.author.level >= FeatureLevel::VERSIONS;
+        let has_versions = place.author.rules.has_versions;
         let change = match &photo.change {
             Some(change) if has_versions && self.is_version(place, photo, change)? => Some(change),
             _ => None,

@@ -1,9 +1,9 @@
 //! Takes blocks and pending batches apart, and replays each edit with what its author had seen and may do.
 
 use kinfolio_chain::{Batch, Block, EditId, Height, Payload, Summary};
-use kinfolio_edits::level::FeatureLevel;
 use kinfolio_edits::merge::{Author, Seen, Stamp};
 use kinfolio_edits::payload::EditContext;
+use kinfolio_edits::rules::MergeRules;
 
 use super::{EditOrigin, Replay};
 use crate::FileHash;
@@ -113,13 +113,6 @@ impl<'t> BlockReplay<'t> {
             (false, true, _) => Rights::Remainder,
             (false, false, rights) => rights,
         };
-        // An author names pending edits only if all voters support that, even if no block says so yet.
-        let needed = if source.seen.is_empty() {
-            FeatureLevel::FIRST
-        } else {
-            FeatureLevel::SEEN_PENDING
-        };
-        let level = state.levels.level().max(needed).min(state.supports);
         let seen = Seen::new(source.base, &source.seen);
         state.heard.insert(first.device.0, seen.height);
         for ((index, later), payload) in (first_index..).zip(0..).zip(payloads) {
@@ -129,7 +122,8 @@ impl<'t> BlockReplay<'t> {
                 author: Author {
                     stamp,
                     seen: seen.clone(),
-                    level,
+                    // The payload tells the rules, and the context.
+                    rules: MergeRules::TODAY,
                     written_ms: None,
                 },
                 rights,

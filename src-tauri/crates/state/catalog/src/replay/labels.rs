@@ -5,7 +5,6 @@
 
 use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::label::{LabelKind, LabelRename};
-use kinfolio_edits::level::FeatureLevel;
 use kinfolio_edits::merge::{Names, Renames, Stamp};
 use kinfolio_edits::payload::PhotoChange;
 
@@ -81,7 +80,7 @@ impl Replay<'_> {
         place: &EditOrigin,
         moved: &LabelRename,
     ) -> Result<(), CatalogError> {
-        if moved.to.is_none() || place.author.level < FeatureLevel::LABELS_FOLLOW_RENAMES {
+        if moved.to.is_none() || !place.author.rules.labels_follow_renames {
             return Ok(());
         }
         let is_removal = |one: &LabelRename| {
@@ -110,7 +109,7 @@ impl Replay<'_> {
         place: &EditOrigin,
         moved: LabelRename,
     ) -> Result<LabelRename, CatalogError> {
-        let follows = place.author.level >= FeatureLevel::LABELS_FOLLOW_RENAMES;
+        let follows = place.author.rules.labels_follow_renames;
         let Some(to) = moved.to.as_ref().filter(|_| follows) else {
             return Ok(moved);
         };
@@ -141,7 +140,7 @@ impl Replay<'_> {
         place: &EditOrigin,
         removal: &LabelRename,
     ) -> Result<Vec<LabelRename>, CatalogError> {
-        let spares = place.author.level >= FeatureLevel::LABELS_FOLLOW_RENAMES;
+        let spares = place.author.rules.labels_follow_renames;
         if removal.to.is_some() || !spares {
             return Ok(Vec::new());
         }

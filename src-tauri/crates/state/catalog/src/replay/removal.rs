@@ -6,7 +6,6 @@
 
 use kinfolio_edits::album::AlbumSetting;
 use kinfolio_edits::ids::FileHash;
-use kinfolio_edits::level::FeatureLevel;
 use kinfolio_edits::payload::PhotoChange;
 use kinfolio_edits::settings::SettingsChange;
 
@@ -51,7 +50,7 @@ impl Replay<'_> {
                 siblings.extend(whole_photo.iter().filter(|other| *other != file));
                 siblings.sort_unstable();
                 siblings.dedup();
-                if place.author.level >= FeatureLevel::WHOLE_PHOTOS {
+                if place.author.rules.work_keeps_whole_photos {
                     one.now.annotations.share_work(&work);
                 }
             }
@@ -68,7 +67,7 @@ impl Replay<'_> {
         change: &PhotoChange,
     ) -> Result<bool, CatalogError> {
         let is_tidying = change.trash == Some(true) && change.replaced_by.is_some();
-        if !is_tidying || place.author.level < FeatureLevel::TIDYING_STAYS {
+        if !is_tidying || !place.author.rules.tidying_stays {
             return Ok(false);
         }
         for id in copies {
@@ -169,7 +168,7 @@ impl Replay<'_> {
         if file.annotations.trashed() {
             file.removal.work_in_trash = Some(author.stamp);
         }
-        let returns = author.level >= FeatureLevel::WHOLE_PHOTOS && file.annotations.keep(author);
+        let returns = author.rules.work_keeps_whole_photos && file.annotations.keep(author);
         if returns {
             file.changed = author.stamp.height;
         }

@@ -5,7 +5,6 @@
 use std::collections::BTreeMap;
 
 use kinfolio_edits::ids::FileHash;
-use kinfolio_edits::level::FeatureLevel;
 use kinfolio_edits::merge::{Annotations, Stamp};
 use kinfolio_edits::payload::{LibraryEdit, PhotoAdded};
 use kinfolio_edits::version::{FileChange, FileMove};
@@ -56,8 +55,8 @@ impl Replay<'_> {
         };
         let known = earlier.version.picture.as_ref().map(|picture| picture.hash);
         let own = photo.metadata.picture().map(|picture| picture.hash);
-        let is_own_upload = place.author.level >= FeatureLevel::EDITED_VERSIONS
-            && photo.uploader == earlier.clues().uploader;
+        let is_own_upload =
+            place.author.rules.has_edited_versions && photo.uploader == earlier.clues().uploader;
         Ok((photo.uploader.is_none() || is_own_upload)
             && (own.is_some() && own == known || edit_of(place, change).is_some()))
     }
@@ -298,20 +297,15 @@ impl Replay<'_> {
         Ok(all)
     }
 
-    /// The files that an author may move to the trash or purge. An older device shows the versions of a photo side by
-    /// side, so its user may mean to remove just one.
+    /// The files that an author may move to the trash or purge. Somebody who saw the versions of a photo side by side
+    /// may have meant to remove just one.
     pub(super) fn removable(
         &mut self,
         place: &EditOrigin,
         files: &[FileHash],
     ) -> Result<Vec<FileHash>, CatalogError> {
-        let device = place.author.stamp.edit().device;
-        let is_older = match self.state.levels.announced_by(device) {
-            Some(level) => level < FeatureLevel::VERSIONS,
-            None => place.rights == Rights::All,
-        };
         let mut removable = files.to_vec();
-        if is_older && self.state.has_versions()? {
+        if !place.author.rules.removes_all_versions && self.state.has_versions()? {
             removable.clear();
             for id in files {
                 removable.extend((self.versions(id)?.len() == 1).then_some(id));
@@ -394,9 +388,9 @@ impl Replay<'_> {
     }
 }
 
-/// What has happened to the picture. Devices with older versions do not know that.
+/// What has happened to the picture.
 fn edit_of(place: &EditOrigin, change: &FileChange) -> Option<PictureEdit> {
     change
         .edit
-        .filter(|_| place.author.level >= FeatureLevel::EDITED_VERSIONS)
+        .filter(|_| place.author.rules.has_edited_versions)
 }

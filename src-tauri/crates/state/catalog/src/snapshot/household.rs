@@ -1,4 +1,4 @@
-//! Reads of the household's settings and feature levels.
+//! Reads of the household's members and settings.
 
 use std::collections::BTreeMap;
 
@@ -6,16 +6,13 @@ use kinfolio_chain::DeviceId;
 use kinfolio_edits::album::{AlbumLog, LinkHash};
 use kinfolio_edits::cloud_link::{CloudLink, CloudLinks};
 use kinfolio_edits::folder_in_place::FolderLog;
-use kinfolio_edits::level::{FeatureLevel, Levels};
 use kinfolio_edits::own_place::OwnPlace;
 use kinfolio_edits::payload::BackupFolder;
 use kinfolio_edits::settings::{SettingConflict, Settings, TokenHash};
 
-use crate::household::{
-    read_albums, read_levels, read_members, read_or_default, read_settings, read_writers,
-};
+use crate::household::{read_albums, read_members, read_or_default, read_settings, read_writers};
 use crate::storage::ReadableTable;
-use crate::{CatalogError, PausedAccess, Snapshot, Standings, tables};
+use crate::{CatalogError, MemberVersions, PausedAccess, Snapshot, Standings, tables};
 
 /// Methods fail only if the file cannot be read.
 impl Snapshot {
@@ -111,35 +108,9 @@ impl Snapshot {
         Ok(read_writers(&settings)?.conflicts())
     }
 
-    /// The reason why a version with this feature level would have written other rows for the same chain; `None` if
-    /// it would not.
-    pub(crate) fn outdated_for(
-        &self,
-        supports: FeatureLevel,
-    ) -> Result<Option<String>, CatalogError> {
-        let meta = self.transaction.open_table(tables::META)?;
-        let Some(written) = meta.get(tables::META_SUPPORTS)? else {
-            return Ok(None);
-        };
-        // For example, version 0.5 has skipped the edit that pauses all links after a restore.
-        let revision = meta.get(tables::META_EDITS)?.map(|guard| guard.value());
-        if revision < Some(tables::EDITS_REVISION) && self.newer_edits()? > 0 {
-            return Ok(Some("an older version has skipped changes".to_owned()));
-        }
-        let written = written.value();
-        let now = u64::from(supports.0);
-        let used = u64::from(self.levels()?.level().0);
-        let same = written == now
-            || used <= written.min(now)
-                && self.newer_edits()? == 0
-                && !self.shows_copy_of_hidden()?;
-        Ok((!same).then(|| {
-            format!("it was made by a version with feature level {written}; this version has level {now}")
-        }))
-    }
-
-    /// The household's feature level, and the levels of its devices.
-    pub fn levels(&self) -> Result<Levels, CatalogError> {
-        read_levels(&self.transaction.open_table(tables::SETTINGS)?)
+    /// Which version each member runs.
+    pub fn member_versions(&self) -> Result<MemberVersions, CatalogError> {
+        let settings = self.transaction.open_table(tables::SETTINGS)?;
+        read_or_default(&settings, tables::MEMBER_VERSIONS_KEY)
     }
 }

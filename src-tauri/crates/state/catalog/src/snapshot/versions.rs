@@ -77,18 +77,6 @@ impl Snapshot {
         files_with_picture(&pictures, picture, usize::MAX)
     }
 
-    /// Whether a hidden file has a copy that is shown. Versions before 0.5 have left those.
-    pub(crate) fn shows_copy_of_hidden(&self) -> Result<bool, CatalogError> {
-        for id in self.hidden()? {
-            for copy in self.with_picture_of(&id)? {
-                if !self.is_hidden(&copy)? {
-                    return Ok(true);
-                }
-            }
-        }
-        Ok(false)
-    }
-
     /// Those of the files whose contents are not recorded yet, without purged ones.
     pub fn without_contents(&self, ids: &[FileHash]) -> Result<Vec<FileHash>, CatalogError> {
         let rows = self.rows()?;

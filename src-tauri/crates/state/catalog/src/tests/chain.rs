@@ -10,6 +10,7 @@ use kinfolio_chain::{
 };
 use kinfolio_edits::ids::{ActionId, FileHash, ImportId};
 use kinfolio_edits::payload::{ActionName, EditContext, LibraryEdit, PhotoAdded};
+use kinfolio_edits::rules::RulesVersion;
 use kinfolio_metadata::{Kind, Metadata, Position, Taken, TakenSource, WallTime};
 
 /// Blocks, starting with the founding one.
@@ -17,11 +18,34 @@ pub(super) struct Chain {
     blocks: Vec<Block>,
     /// The next sequence number of each device.
     seq: [u64; 8],
+    /// The rules that the next edits name.
+    pub(super) rules: RulesVersion,
+}
+
+/// The format of today's version. The formats below it are feature levels.
+pub(super) const TODAY: u32 = RulesVersion::TODAY.0;
+
+/// The first edit of a device with this format: an older one announces its level.
+pub(super) fn first_edit(format: u32) -> LibraryEdit {
+    if format == TODAY {
+        LibraryEdit::Nothing
+    } else {
+        LibraryEdit::Supports(format)
+    }
 }
 
 impl Chain {
     pub(super) fn founded() -> Chain {
         Chain::founded_by(&[1])
+    }
+
+    /// A household of devices with this format. Older ones are at level 1 until they write their [`first_edit`].
+    pub(super) fn founded_in(format: u32, devices: &[u8]) -> Chain {
+        let mut chain = Chain::founded_by(devices);
+        if format != TODAY {
+            chain.rules = RulesVersion::UNNAMED;
+        }
+        chain
     }
 
     /// A household of these devices.
@@ -41,6 +65,7 @@ impl Chain {
         let mut chain = Chain {
             blocks: Vec::new(),
             seq: [0; 8],
+            rules: RulesVersion::TODAY,
         };
         chain.push(1, 0, vec![Payload::Founding(founding)]);
         chain
@@ -56,14 +81,25 @@ impl Chain {
 
     /// Adds a block with one batch of a device that had seen `base`.
     pub(super) fn block(&mut self, device: u8, base: u64, edits: &[LibraryEdit]) {
-        let payloads = edits.iter().map(|edit| Payload::Opaque(edit.encode()));
+        let context = EditContext {
+            rules: self.rules,
+            ..EditContext::default()
+        };
+        let payloads = edits
+            .iter()
+            .map(|edit| Payload::Opaque(edit.encode_on(context)));
         self.push(device, base, payloads.collect());
     }
 
     /// The same, with each edit in an action of its device.
     pub(super) fn acts(&mut self, device: u8, base: u64, edits: &[(u8, LibraryEdit)]) {
-        let payload =
-            |(action, edit): &(u8, LibraryEdit)| Payload::Opaque(edit.encode_on(context(*action)));
+        let rules = self.rules;
+        let payload = |(action, edit): &(u8, LibraryEdit)| {
+            Payload::Opaque(edit.encode_on(EditContext {
+                rules,
+                ..context(*action)
+            }))
+        };
         self.push(device, base, edits.iter().map(payload).collect());
     }
 
@@ -172,6 +208,6 @@ pub(super) fn context(action: u8) -> EditContext {
     EditContext {
         action: Some(ActionId([action; 8])),
         written_ms: Some(i64::from(action) * 1000),
-        phone: None,
+        ..EditContext::default()
     }
 }

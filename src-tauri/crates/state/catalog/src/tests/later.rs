@@ -2,7 +2,6 @@
 
 use kinfolio_edits::album::AlbumSetting;
 use kinfolio_edits::ids::FileHash;
-use kinfolio_edits::level::FeatureLevel;
 use kinfolio_edits::payload::{LibraryEdit, PhotoChange};
 use kinfolio_edits::photo::PhotoFile;
 use kinfolio_edits::settings::SettingsChange;
@@ -10,20 +9,16 @@ use kinfolio_metadata::Position;
 use proptest::prelude::{ProptestConfig, prop};
 use proptest::{prop_assert_eq, proptest};
 
-use super::chain::{Chain, photo, undo};
+use super::chain::{Chain, TODAY, first_edit, photo, undo};
 use super::{change, id, open};
 use crate::Catalog;
 
 /// The height that all devices have seen.
 const BASE: u64 = 1;
 
-fn household(level: FeatureLevel) -> Chain {
-    let mut chain = Chain::founded();
-    chain.block(
-        1,
-        0,
-        &[LibraryEdit::Supports(level), photo(1, "2019-07-14")],
-    );
+fn household(format: u32) -> Chain {
+    let mut chain = Chain::founded_in(format, &[1]);
+    chain.block(1, 0, &[first_edit(format), photo(1, "2019-07-14")]);
     chain
 }
 
@@ -80,7 +75,7 @@ proptest! {
         let winner = last_of_each.clone().max_by_key(|(device, time, _)| (*time, *device)).unwrap().2;
         let is_conflict = last_of_each.clone().any(|edit| edit.2 != winner);
         // Each order gets its own photo.
-        let mut chain = household(FeatureLevel::NEWEST);
+        let mut chain = household(TODAY);
         let orders = orders(&devices, Vec::new());
         for (n, order) in (2..).zip(&orders) {
             let base = chain.blocks().len() as u64;
@@ -102,8 +97,8 @@ proptest! {
 }
 
 #[test]
-fn the_ledgers_order_counts_below_the_new_level_and_both_values_stay_in_the_history() {
-    for (level, rating) in [(FeatureLevel(2), 2), (FeatureLevel::LATER_CHANGE_COUNTS, 1)] {
+fn the_ledgers_order_counts_below_level_three_and_both_values_stay_in_the_history() {
+    for (level, rating) in [(2, 2), (3, 1), (TODAY, 1)] {
         let mut chain = household(level);
         chain.acts(1, BASE, &[(9, set(1))]);
         chain.acts(2, BASE, &[(5, set(2))]);
@@ -122,7 +117,7 @@ fn the_ledgers_order_counts_below_the_new_level_and_both_values_stay_in_the_hist
 
 #[test]
 fn a_value_from_the_future_is_replaced_by_whoever_has_seen_it() {
-    let mut chain = household(FeatureLevel::NEWEST);
+    let mut chain = household(TODAY);
     chain.acts(1, BASE, &[(200, set(1))]);
     chain.acts(2, BASE + 1, &[(1, set(2))]);
     assert_eq!(replayed(&chain, shown).rating, 2);
@@ -133,7 +128,7 @@ fn a_value_from_the_future_is_replaced_by_whoever_has_seen_it() {
 /// Both orders of an earlier edit by device 1 and a later one by device 2, after `before`.
 fn both_orders(before: &LibraryEdit, earlier: &LibraryEdit, later: &LibraryEdit) -> [Chain; 2] {
     [[(1, earlier), (2, later)], [(2, later), (1, earlier)]].map(|order| {
-        let mut chain = household(FeatureLevel::NEWEST);
+        let mut chain = household(TODAY);
         chain.acts(3, BASE, &[(9, before.clone())]);
         for (device, edit) in order {
             chain.acts(device, BASE + 1, &[(device, edit.clone())]);

@@ -1,20 +1,12 @@
-//! Tests with devices of several versions on one chain. They agree until all of them support the new rules, change
-//! the rules at the same block, and reach the same state as a device that is updated later.
+//! Tests of the rules by which an edit is replayed: those that it names, or else the feature level of its time.
 
 use kinfolio_edits::label::{LabelKind, LabelRename};
-use kinfolio_edits::level::FeatureLevel;
-use kinfolio_edits::payload::LibraryEdit;
-use proptest::prelude::{Just, ProptestConfig, Strategy, any, prop, prop_oneof};
-use proptest::{prop_assert_eq, proptest};
+use kinfolio_edits::payload::{EditContext, LibraryEdit, PhotoChange};
+use kinfolio_edits::rules::RulesVersion;
 
-use super::chain::{Chain, tagged};
-use super::id;
-use super::random::{Step, steps};
-use crate::{Catalog, tables};
-
-const OLD: FeatureLevel = FeatureLevel::FIRST;
-const NEW: FeatureLevel = FeatureLevel::LABELS_FOLLOW_RENAMES;
-const LATER: FeatureLevel = FeatureLevel(99);
+use super::chain::{Chain, TODAY, tagged};
+use super::{change, id};
+use crate::Catalog;
 
 /// An edit of a later version, in a field that no current version knows.
 const FROM_LATER: &[u8] = b"KFL\x01\xfa\x07\x02hi";
@@ -41,24 +33,29 @@ fn rename_against_removal(chain: &mut Chain) {
     chain.block(2, base + 1, &[moved("holiday", None)]);
 }
 
+fn replayed(chain: &Chain) -> Catalog {
+    let catalog = Catalog::in_memory().unwrap();
+    catalog.apply(chain.blocks()).unwrap();
+    catalog
+}
+
 #[test]
-fn a_changed_rule_holds_from_the_block_after_the_last_device_is_updated() {
+fn a_rule_of_level_two_held_from_the_block_after_the_last_device_was_updated() {
     let rename_lost = [vec![], vec![]];
     let rename_kept = [vec!["holiday".to_owned()], vec![]];
-    for (announced, expected) in [
-        (&[][..], &rename_lost),
-        (&[1], &rename_lost),
-        (&[1, 2], &rename_kept),
+    for (format, announced, expected) in [
+        (2, &[][..], &rename_lost),
+        (2, &[1], &rename_lost),
+        (2, &[1, 2], &rename_kept),
+        (TODAY, &[], &rename_kept),
     ] {
-        let mut chain = Chain::founded_by(&[1, 2]);
+        let mut chain = Chain::founded_in(format, &[1, 2]);
         for &device in announced {
             let base = chain.blocks().len() as u64 - 1;
-            chain.block(device, base, &[LibraryEdit::Supports(NEW)]);
+            chain.block(device, base, &[LibraryEdit::Supports(2)]);
         }
         rename_against_removal(&mut chain);
-        let dir = tempfile::tempdir().unwrap();
-        let catalog = Catalog::open(dir.path()).unwrap();
-        catalog.apply(chain.blocks()).unwrap();
+        let catalog = replayed(&chain);
         let got = [tags(&catalog, 1), tags(&catalog, 2)];
         assert_eq!(got, *expected, "{announced:?}");
     }
@@ -66,64 +63,84 @@ fn a_changed_rule_holds_from_the_block_after_the_last_device_is_updated() {
 
 #[test]
 fn a_label_that_is_removed_later_is_removed_whatever_it_was_called() {
-    let mut chain = Chain::founded_by(&[1]);
-    chain.block(1, 0, &[LibraryEdit::Supports(NEW)]);
+    let mut chain = Chain::founded();
     rename_against_removal(&mut chain);
     let seen = chain.blocks().len() as u64 - 1;
     chain.block(2, seen, &[moved("holiday", None)]);
-    let dir = tempfile::tempdir().unwrap();
-    let catalog = Catalog::open(dir.path()).unwrap();
-    catalog.apply(chain.blocks()).unwrap();
+    let catalog = replayed(&chain);
     assert_eq!(tags(&catalog, 1), Vec::<String>::new());
     assert_eq!(catalog.labels(LabelKind::Tags).unwrap(), []);
 }
 
 #[test]
-fn edits_from_a_newer_version_are_counted_and_applied_after_the_update() {
-    let check = |payload: Vec<u8>, announced: FeatureLevel, expected: (u64, bool)| {
-        let mut chain = Chain::founded();
-        chain.block(1, 0, &[LibraryEdit::Supports(announced)]);
-        chain.raw_block(1, 1, vec![payload]);
-        let dir = tempfile::tempdir().unwrap();
-        let catalog = Catalog::open(dir.path()).unwrap();
-        catalog.apply(chain.blocks()).unwrap();
-        let newer = catalog.snapshot().unwrap().newer_edits().unwrap();
-        drop(catalog);
-        // The same version continues; a later version, and then an earlier one, replay the chain.
-        drop(Catalog::open(dir.path()).unwrap());
-        let updated = Catalog::open_supporting(dir.path(), LATER);
-        let starts_again = updated.is_err_and(|error| error.wants_rebuild());
-        assert_eq!((newer, starts_again), expected);
-    };
-    let known = moved("a", None).encode().to_vec();
-    check(known.clone(), NEW, (0, false));
-    check(known, LATER, (0, true));
-    check(FROM_LATER.to_vec(), NEW, (1, true));
-    // An unknown field in a known edit.
-    let with_field = [&moved("a", None).encode()[..], b"\xfa\x07\x02hi"].concat();
-    check(with_field, NEW, (1, true));
+fn no_edit_is_skipped_for_its_level_once_an_edit_has_named_its_rules() {
+    let mut chain = Chain::founded_in(1, &[1, 2]);
+    chain.block(1, 0, &[tagged(1, "2019-07-14", &[])]);
+    let mut titles = Vec::new();
+    for (device, rules, title) in [
+        (1, RulesVersion::UNNAMED, "skipped"),
+        (1, RulesVersion::TODAY, "of the updated PC"),
+        (2, RulesVersion::UNNAMED, "pending at the laptop's update"),
+    ] {
+        chain.rules = rules;
+        let titled = PhotoChange {
+            title: Some(title.to_owned()),
+            ..PhotoChange::default()
+        };
+        let base = chain.blocks().len() as u64 - 1;
+        chain.block(device, base, &[change(&[id(1)], titled)]);
+        titles.push(replayed(&chain).photo(&id(1)).unwrap().unwrap().title);
+    }
+    assert_eq!(
+        titles,
+        ["", "of the updated PC", "pending at the laptop's update"]
+    );
 }
 
 #[test]
-fn edits_that_an_older_version_of_the_same_level_has_skipped_are_applied() {
-    for (payload, is_rebuilt) in [(FROM_LATER, true), (&moved("a", None).encode()[..], false)] {
-        let mut chain = Chain::founded();
-        chain.raw_block(1, 0, vec![payload.to_vec()]);
-        let dir = tempfile::tempdir().unwrap();
-        Catalog::open(dir.path())
+fn a_member_of_an_older_household_is_older_until_its_first_edit_by_todays_rules() {
+    let older = |chain: &Chain| {
+        let versions = replayed(chain)
+            .snapshot()
             .unwrap()
-            .apply(chain.blocks())
+            .member_versions()
             .unwrap();
+        [1, 2].map(|n| versions.is_older(chain.device(n)))
+    };
+    let mut chain = Chain::founded_in(5, &[1, 2]);
+    chain.block(1, 0, &[LibraryEdit::Supports(5)]);
+    assert_eq!(older(&chain), [true, true]);
+    chain.rules = RulesVersion::TODAY;
+    chain.block(1, 1, &[LibraryEdit::Nothing]);
+    assert_eq!(older(&chain), [false, true]);
+    chain.block(2, 2, &[LibraryEdit::Nothing]);
+    assert_eq!(older(&chain), [false, false]);
 
-        let database = redb::Database::open(dir.path().join(crate::FILE)).unwrap();
-        let transaction = database.begin_write().unwrap();
-        let mut meta = tables::META.write(&transaction).unwrap();
-        meta.remove(tables::META_EDITS).unwrap();
-        drop(meta);
-        transaction.commit().unwrap();
-        drop(database);
-        let opened = Catalog::open(dir.path());
-        assert_eq!(opened.is_err_and(|error| error.wants_rebuild()), is_rebuilt);
+    // In a new household nobody has to write anything for that.
+    let mut chain = Chain::founded_by(&[1, 2]);
+    assert_eq!(older(&chain), [false, false]);
+    chain.block(1, 0, &[LibraryEdit::Nothing]);
+    assert_eq!(older(&chain), [false, false]);
+}
+
+#[test]
+fn edits_of_a_later_version_are_counted_and_not_applied() {
+    let removal = moved("x", None);
+    let later = EditContext {
+        rules: RulesVersion(TODAY + 1),
+        ..EditContext::default()
+    };
+    for payload in [
+        FROM_LATER.to_vec(),
+        [&removal.encode()[..], b"\xfa\x07\x02hi"].concat(),
+        removal.encode_on(later).to_vec(),
+    ] {
+        let mut chain = Chain::founded();
+        chain.block(1, 0, &[tagged(1, "2019-07-14", &["x"])]);
+        chain.raw_block(1, 1, vec![payload]);
+        let catalog = replayed(&chain);
+        assert_eq!(tags(&catalog, 1), ["x"]);
+        assert_eq!(catalog.snapshot().unwrap().newer_edits().unwrap(), 1);
     }
 }
 
@@ -137,59 +154,4 @@ fn a_photo_from_a_later_version_is_shown_before_the_update() {
     catalog.apply(chain.blocks()).unwrap();
     assert_eq!(tags(&catalog, 1), ["x"]);
     assert_eq!(catalog.snapshot().unwrap().newer_edits().unwrap(), 1);
-}
-
-/// Histories in which devices are updated at any time, and may include one that never is.
-fn histories() -> impl Strategy<Value = Vec<Step>> {
-    let announce = (1..4u8, prop_oneof![Just(NEW), Just(LATER)]);
-    let updates = prop::collection::vec((any::<prop::sample::Index>(), announce), 0..6);
-    (steps(), updates).prop_map(|(mut steps, updates)| {
-        for (at, (device, level)) in updates {
-            let at = at.index(steps.len() + 1);
-            steps.insert(at, (device, 0, vec![(0, LibraryEdit::Supports(level))]));
-        }
-        steps
-    })
-}
-
-fn chain(steps: &[Step]) -> Chain {
-    super::random::chain_of(Chain::founded_by(&[1, 2, 3]), steps)
-}
-
-proptest! {
-    #![proptest_config(ProptestConfig::with_cases(48))]
-
-    #[test]
-    fn old_and_new_devices_agree_until_the_level_rises_and_all_after_their_update(steps in histories()) {
-        let chain = chain(&steps);
-        let dirs = [tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap()];
-        let old = Catalog::open_supporting(dirs[0].path(), OLD).unwrap();
-        let new = Catalog::open(dirs[1].path()).unwrap();
-        let photos = |catalog: &Catalog| {
-            let (ids, _) = catalog.changed_since(None, usize::MAX).unwrap();
-            catalog.photos(&ids).unwrap()
-        };
-        for block in chain.blocks() {
-            let risen = new.snapshot().unwrap().levels().unwrap().level() > OLD;
-            if risen {
-                break;
-            }
-            old.apply(std::slice::from_ref(block)).unwrap();
-            new.apply(std::slice::from_ref(block)).unwrap();
-            prop_assert_eq!(photos(&old), photos(&new));
-        }
-        // Now the old device is updated. With or without a restart, it reaches the same state as the others.
-        let rest = |catalog: &Catalog| {
-            let next = catalog.height().map_or(0, |height| height + 1);
-            catalog.apply(&chain.blocks()[usize::try_from(next).unwrap()..]).unwrap();
-        };
-        drop(old);
-        let updated = Catalog::open(dirs[0].path()).or_else(|error| {
-            assert!(error.wants_rebuild(), "{error}");
-            Catalog::open(dirs[2].path())
-        }).unwrap();
-        rest(&updated);
-        rest(&new);
-        prop_assert_eq!(updated.state_hash().unwrap(), new.state_hash().unwrap());
-    }
 }

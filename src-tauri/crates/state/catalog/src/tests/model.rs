@@ -6,13 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinfolio_chain::{Block, DeviceId, Edit, EditId, Payload};
 use kinfolio_edits::ids::{ActionId, FileHash};
 use kinfolio_edits::label::LabelKind;
-use kinfolio_edits::level::FeatureLevel;
 use kinfolio_edits::payload::{ActionName, DecodedEdit, LibraryEdit, PhotoChange};
 use kinfolio_edits::photo::{Field, FieldValue, Undone};
 use proptest::prop_assert_eq;
 use proptest::test_runner::TestCaseError;
 
 use crate::Catalog;
+use crate::replay::levels::level_of_change;
 
 /// A field, or one label.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -107,6 +107,7 @@ impl Model {
             | LibraryEdit::CloudLink(..)
             | LibraryEdit::AccessPaused(_)
             | LibraryEdit::AccessResumed(_)
+            | LibraryEdit::Nothing
             | LibraryEdit::Supports(_) => return,
             LibraryEdit::Place(_) => (Vec::new(), Vec::new(), None),
             LibraryEdit::PhotoAdded(photo) => {
@@ -117,7 +118,7 @@ impl Model {
                 (vec![photo.id], tags.collect(), added)
             }
             // The model's household is at the first level, where newer edits have no effect.
-            LibraryEdit::Change { change, .. } if change.level() > FeatureLevel::FIRST => return,
+            LibraryEdit::Change { change, .. } if level_of_change(&change) > 1 => return,
             LibraryEdit::Change { photos, change } => (photos, written(&change), None),
         };
         let photos: BTreeSet<_> = photos.into_iter().collect();

@@ -324,7 +324,7 @@ proptest! {
 
     #[test]
     fn photos_match_the_model(steps in plain_steps()) {
-        let chain = chain(&steps);
+        let chain = chain_of(Chain::founded_in(1, &[1]), &steps);
         let dir = tempfile::tempdir().unwrap();
         let catalog = Catalog::open(dir.path()).unwrap();
         let mut model = Model::default();

@@ -1,7 +1,6 @@
 //! Tests of what a later version reads from the files of existing photos.
 
 use kinfolio_edits::ids::FileHash;
-use kinfolio_edits::level::FeatureLevel;
 use kinfolio_edits::payload::{LibraryEdit, PhotoChange};
 use kinfolio_edits::photo::{ActionKind, HistoryEvent, PhotoFile, Undone};
 use kinfolio_metadata::{Drawing, Metadata, Position, READING_REVISION, Taken, TakenSource};
@@ -40,11 +39,11 @@ fn nothing_new(photos: &[FileHash]) -> LibraryEdit {
     }
 }
 
-/// A household of devices 1 and 2 that support all rules, with photos 1 and 2 in block 3.
+/// A household of devices 1 and 2, with photos 1 and 2 in block 3.
 fn household() -> Chain {
     let mut chain = Chain::founded_by(&[1, 2]);
     for device in [1, 2] {
-        chain.block(device, 0, &[LibraryEdit::Supports(FeatureLevel::NEWEST)]);
+        chain.block(device, 0, &[LibraryEdit::Nothing]);
     }
     let both = [photo(1, "2019-07-14"), photo(2, "2019-07-15")];
     chain.acts(1, 2, &both.map(|photo| (1, photo)));
@@ -127,9 +126,9 @@ fn a_reread_is_undone_in_one_step_and_stays_undone() {
 }
 
 #[test]
-fn a_reread_has_no_effect_until_all_devices_support_it() {
-    let mut chain = Chain::founded_by(&[1, 2]);
-    chain.block(1, 0, &[LibraryEdit::Supports(FeatureLevel::NEWEST)]);
+fn a_reread_had_no_effect_at_level_one() {
+    let mut chain = Chain::founded_in(1, &[1, 2]);
+    chain.block(1, 0, &[LibraryEdit::Supports(5)]);
     chain.block(1, 1, &[photo(1, "2019-07-14")]);
     chain.block(1, 2, &[reread(&[id(1)], "1998")]);
     let (_dir, catalog) = applied(&chain);

@@ -5,22 +5,21 @@
 
 use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::label::{LabelKind, LabelRename};
-use kinfolio_edits::level::FeatureLevel;
 use kinfolio_edits::payload::{LibraryEdit, PhotoChange};
 use kinfolio_edits::photo::{Field, FieldValue};
 use kinfolio_edits::settings::{Setting, SettingsChange};
 use proptest::prelude::{Strategy, any, prop, prop_oneof};
 use proptest::{prop_assert, proptest};
 
-use super::chain::{Chain, photo, tagged, undo};
+use super::chain::{Chain, TODAY, first_edit, photo, tagged, undo};
 use super::{add_tag, change, id, open, trash};
 use crate::Catalog;
 
 /// A household of devices 1 and 2 whose next block is 2.
-fn household(level: FeatureLevel) -> Chain {
-    let mut chain = Chain::founded_by(&[1, 2]);
-    chain.block(1, 0, &[LibraryEdit::Supports(level)]);
-    chain.block(2, 0, &[LibraryEdit::Supports(level)]);
+fn household(level: u32) -> Chain {
+    let mut chain = Chain::founded_in(level, &[1, 2]);
+    chain.block(1, 0, &[first_edit(level)]);
+    chain.block(2, 0, &[first_edit(level)]);
     chain
 }
 
@@ -44,10 +43,7 @@ fn check(
     first_release: [(bool, usize); 2],
     today: [(bool, usize); 2],
 ) {
-    for (level, expected) in [
-        (FeatureLevel::FIRST, first_release),
-        (FeatureLevel::NEWEST, today),
-    ] {
+    for (level, expected) in [(1, first_release), (TODAY, today)] {
         let mut chain = household(level);
         let both = [(1, photo(1, "2019-07-14")), (1, photo(2, "2019-07-14"))];
         chain.acts(1, 2, &both);
@@ -219,11 +215,11 @@ fn a_purge_skips_concurrently_edited_photos() {
             .collect();
         (photo.purged, photo.trashed, fields)
     };
-    assert_eq!(purged(true, FeatureLevel::FIRST), (true, true, vec![]));
-    assert_eq!(purged(true, FeatureLevel::NEWEST), (false, true, vec![]));
-    assert_eq!(purged(false, FeatureLevel::FIRST), (false, false, vec![]));
+    assert_eq!(purged(true, 1), (true, true, vec![]));
+    assert_eq!(purged(true, TODAY), (false, true, vec![]));
+    assert_eq!(purged(false, 1), (false, false, vec![]));
     let told = (false, false, vec![Field::Trash]);
-    assert_eq!(purged(false, FeatureLevel::NEWEST), told);
+    assert_eq!(purged(false, TODAY), told);
 }
 
 const NOBODY: [Vec<String>; 2] = [Vec::new(), Vec::new()];
@@ -237,7 +233,7 @@ fn moved(list: LabelKind, from: &str, to: Option<&str>) -> LibraryEdit {
 }
 
 /// The people on photos 1 and 2, originally Ann and Ben, after some edits.
-fn people(level: FeatureLevel, story: impl Fn(&mut Chain, u64)) -> [Vec<String>; 2] {
+fn people(level: u32, story: impl Fn(&mut Chain, u64)) -> [Vec<String>; 2] {
     let mut chain = household(level);
     let is = |n: u8, name: &str| {
         let person = PhotoChange {
@@ -276,7 +272,7 @@ fn two_renames_do_not_split_a_person() {
         );
     };
     let both = vec!["Anna Berg".to_owned(), "Ben".to_owned()];
-    assert_eq!(people(FeatureLevel::NEWEST, story), [of("Anna Berg"), both]);
+    assert_eq!(people(TODAY, story), [of("Anna Berg"), both]);
     // Each is renamed to the other: they are merged, and do not swap names forever.
     let story = |chain: &mut Chain, base| {
         chain.acts(
@@ -290,7 +286,7 @@ fn two_renames_do_not_split_a_person() {
             &[(3, moved(LabelKind::People, "Ben", Some("Ann")))],
         );
     };
-    assert_eq!(people(FeatureLevel::NEWEST, story), [of("Ben"), of("Ben")]);
+    assert_eq!(people(TODAY, story), [of("Ben"), of("Ben")]);
 }
 
 #[test]
@@ -307,16 +303,16 @@ fn a_rename_wins_over_a_concurrent_removal() {
         off(chain, base);
         rename(chain, base);
     };
-    assert_eq!(people(FeatureLevel::FIRST, apart), [vec![], of("Ben")]);
-    assert_eq!(people(FeatureLevel::NEWEST, apart), [of("Anna"), of("Ben")]);
+    assert_eq!(people(1, apart), [vec![], of("Ben")]);
+    assert_eq!(people(TODAY, apart), [of("Anna"), of("Ben")]);
     let after = |chain: &mut Chain, base| {
         off(chain, base);
         rename(chain, base + 1);
     };
-    assert_eq!(people(FeatureLevel::NEWEST, after), [vec![], of("Ben")]);
+    assert_eq!(people(TODAY, after), [vec![], of("Ben")]);
     // Neither undo brings back a label that nobody wants.
     let undone = |device: u8, action: u8| {
-        people(FeatureLevel::NEWEST, |chain, base| {
+        people(TODAY, |chain, base| {
             apart(chain, base);
             chain.acts(device, base + 2, &[(5, undo(device, action))]);
         })
@@ -353,20 +349,20 @@ fn a_removal_affects_only_the_labels_that_its_author_saw() {
         })
     };
     for off in [&off_all as &dyn Fn(&mut Chain, u64), &off_both] {
-        assert_eq!(told(FeatureLevel::FIRST, off), NOBODY);
-        assert_eq!(told(FeatureLevel::NEWEST, off), [of("Ben"), vec![]]);
+        assert_eq!(told(1, off), NOBODY);
+        assert_eq!(told(TODAY, off), [of("Ben"), vec![]]);
     }
     // Removing Ann does not remove Ben, who was on that photo before.
     let off_ann = |chain: &mut Chain, base| {
         chain.acts(2, base, &[(3, change(&[id(1), id(2)], without("Ann")))]);
     };
-    assert_eq!(told(FeatureLevel::FIRST, &off_ann), NOBODY);
-    assert_eq!(told(FeatureLevel::NEWEST, &off_ann), [vec![], of("Ben")]);
+    assert_eq!(told(1, &off_ann), NOBODY);
+    assert_eq!(told(TODAY, &off_ann), [vec![], of("Ben")]);
 }
 
 #[test]
 fn file_metadata_fills_empty_fields_without_causing_conflicts() {
-    let mut chain = household(FeatureLevel::NEWEST);
+    let mut chain = household(TODAY);
     let both = [(1, photo(1, "2019-07-14")), (1, photo(2, "2019-07-14"))];
     chain.acts(1, 2, &both);
     chain.acts(1, 3, &[(2, change(&[id(1)], caption("by hand")))]);
@@ -414,7 +410,7 @@ fn a_concurrently_replaced_saved_search_is_reported_as_a_conflict() {
             ..SettingsChange::default()
         })
     };
-    let mut chain = household(FeatureLevel::NEWEST);
+    let mut chain = household(TODAY);
     chain.block(1, 2, &[saved("rating:5")]);
     chain.block(2, 2, &[saved("favorite:yes")]);
     let (_dir, catalog) = applied(&chain);
@@ -448,7 +444,7 @@ proptest! {
     #[test]
     fn no_photo_is_silently_trashed_by_a_concurrent_edit(steps in steps()) {
         struct Wrote { device: u8, height: u64, base: u64, throws: bool }
-        let mut chain = household(FeatureLevel::NEWEST);
+        let mut chain = household(TODAY);
         let photos = [1, 2, 3].map(|n| (1, photo(n, "2019-07-14")));
         chain.acts(1, 2, &photos);
         let mut wrote: [Vec<Wrote>; 4] = Default::default();

@@ -1,12 +1,11 @@
 //! Tests of hidden and archived photos, on real blocks.
 
 use kinfolio_edits::label::LabelKind;
-use kinfolio_edits::level::FeatureLevel;
 use kinfolio_edits::payload::{LibraryEdit, PhotoChange};
 use kinfolio_edits::photo::PhotoFile;
 use proptest::prelude::*;
 
-use super::chain::{Chain, undo};
+use super::chain::{Chain, TODAY, first_edit, undo};
 use super::whole_photos::{file, whole_photos};
 use super::{add_tag, change, id, open, random, trash};
 
@@ -43,13 +42,13 @@ fn a_file_that_joins_a_hidden_photo_is_hidden_until_the_undo() {
 }
 
 #[test]
-fn hiding_keeps_a_photo_from_the_trash_only_if_all_devices_know_it() {
-    for (level, is_trashed) in [(FeatureLevel(2), true), (FeatureLevel::HIDING, false)] {
+fn hiding_keeps_a_photo_from_the_trash_from_level_three_on() {
+    for (level, is_trashed) in [(2, true), (3, false), (TODAY, false)] {
         let dir = tempfile::tempdir().unwrap();
         let catalog = open(&dir);
-        let mut chain = Chain::founded();
+        let mut chain = Chain::founded_in(level, &[1]);
         for device in 1..=3 {
-            chain.block(device, 0, &[LibraryEdit::Supports(level)]);
+            chain.block(device, 0, &[first_edit(level)]);
         }
         chain.block(1, 3, &[file(1, "IMG_1.JPG", DAY)]);
         chain.block(1, 4, &[change(&[id(1)], set(Some(true), None))]);

@@ -1,7 +1,6 @@
 //! Versions of a file in any order of edits: the photo stays one, and every way to its state gives the same one.
 
 use kinfolio_edits::ids::FileHash;
-use kinfolio_edits::level::FeatureLevel;
 use kinfolio_edits::payload::{LibraryEdit, PhotoChange};
 use kinfolio_edits::version::FileChange;
 use kinfolio_metadata::{Contents, FileValues, Picture, PictureHash};
@@ -58,7 +57,7 @@ fn added(n: u8, earlier: Option<u8>) -> LibraryEdit {
 fn household() -> Chain {
     let mut chain = Chain::founded_by(&[1, 2]);
     for device in [1, 2] {
-        chain.block(device, 0, &[LibraryEdit::Supports(FeatureLevel::VERSIONS)]);
+        chain.block(device, 0, &[LibraryEdit::Nothing]);
     }
     let work = PhotoChange {
         hidden: Some(true),

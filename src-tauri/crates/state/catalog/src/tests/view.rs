@@ -11,7 +11,7 @@ use super::chain::{Chain, context, photo, undo};
 use super::random::{acts, chain, chain_of, steps};
 use super::{add_tag, change, id, open};
 use crate::View;
-use crate::{Catalog, Cursor, FeatureLevel};
+use crate::{Catalog, Cursor};
 
 /// A batch of a device in its next incarnation, which has seen `base` and these pending edits.
 fn batch(
@@ -123,10 +123,10 @@ fn annotations(view: &View) -> impl PartialEq + std::fmt::Debug + use<> {
     )
 }
 
-/// A catalogue at the newest feature level with this history.
+/// A catalogue with this history.
 fn updated_household(steps: &[super::random::Step]) -> (tempfile::TempDir, Catalog, Chain) {
     let mut chain = chain_of(Chain::founded(), steps);
-    chain.block(1, 0, &[LibraryEdit::Supports(FeatureLevel::NEWEST)]);
+    chain.block(1, 0, &[LibraryEdit::Nothing]);
     let dir = tempfile::tempdir().unwrap();
     let catalog = open(&dir);
     catalog.apply(chain.blocks()).unwrap();

@@ -2,7 +2,6 @@
 
 use kinfolio_edits::ids::{FileHash, ImportId};
 use kinfolio_edits::label::LabelKind;
-use kinfolio_edits::level::FeatureLevel;
 use kinfolio_edits::payload::{LibraryEdit, PhotoChange};
 use kinfolio_edits::whole_photo::Role;
 use kinfolio_metadata::Kind;
@@ -183,7 +182,7 @@ fn unseen_work_on_one_file_keeps_the_others_in_either_order() {
 /// A chain of height 2 with a photo and its RAW file.
 fn with_pair() -> (Chain, [FileHash; 2]) {
     let mut chain = Chain::founded();
-    chain.block(1, 0, &[LibraryEdit::Supports(FeatureLevel::NEWEST)]);
+    chain.block(1, 0, &[LibraryEdit::Nothing]);
     chain.block(
         1,
         1,
@@ -233,9 +232,9 @@ fn a_wrong_pair_is_separated_and_that_can_be_undone() {
     for (is_supported, expect) in [(true, vec![vec![1], vec![2]]), (false, vec![vec![1, 2]])] {
         let dir = tempfile::tempdir().unwrap();
         let catalog = open(&dir);
-        let mut chain = Chain::founded();
+        let mut chain = Chain::founded_in(1, &[1]);
         if is_supported {
-            chain.block(1, 0, &[LibraryEdit::Supports(FeatureLevel::NEWEST)]);
+            chain.block(1, 0, &[LibraryEdit::Supports(5)]);
         }
         chain.block(
             1,
@@ -307,7 +306,7 @@ proptest! {
         let names = ["IMG_E1.JPG", "IMG_1.JPG", "IMG_1.DNG", "IMG_1.MOV", "IMG_1.AAE"];
         chain.block(1, 0, &Vec::from_iter(names.iter().zip(1..).map(|(name, n)| file(n, name, DAY))));
         for device in 1..=3 {
-            chain.block(device, 1, &[LibraryEdit::Supports(FeatureLevel::NEWEST)]);
+            chain.block(device, 1, &[LibraryEdit::Nothing]);
         }
         catalog.apply(chain.blocks()).unwrap();
         for (files, [trash, separate, hidden]) in steps {

@@ -42,7 +42,8 @@ impl View {
         };
         let mut divided = unchanged(true);
         match &mut edit {
-            LibraryEdit::Supports(_)
+            LibraryEdit::Nothing
+            | LibraryEdit::Supports(_)
             | LibraryEdit::BackupFound(_)
             | LibraryEdit::AccessResumed(_) => return Ok(Divided::default()),
             // This device may no longer have what it had then.

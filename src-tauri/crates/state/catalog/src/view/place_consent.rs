@@ -1,5 +1,5 @@
 //! Which names of places people knew when they shared a smart album. Names change with an own place, and have changed
-//! with the update to [`FeatureLevel::OWN_PLACES`](crate::FeatureLevel::OWN_PLACES).
+//! when photos came to be named after areas instead of towns.
 //!
 //! A change counts for a link if the author of the album's search knew of it, or the authors of all its links. It also
 //! counts for each photo that was added after it.
@@ -10,6 +10,7 @@ use kinfolio_edits::photo::PhotoFile;
 
 use super::View;
 use crate::household::read_or_default;
+use crate::replay::Levels;
 use crate::{CatalogError, tables};
 
 /// Which names a position has, besides those of own places.
@@ -24,7 +25,7 @@ pub enum Naming {
 /// What people have agreed to for one smart album.
 pub struct PlaceConsent {
     log: PlaceLog,
-    /// The edit with which each device announced its update, in the ledger's order.
+    /// The edit from which on each device has named photos after areas, in the ledger's order.
     updates: Vec<Stamp>,
     search: Writer,
     links: Vec<Writer>,
@@ -40,7 +41,7 @@ impl PlaceConsent {
         self.updates
             .iter()
             .find(is_own)
-            .is_some_and(|update| update.position() < by.stamp.position())
+            .is_some_and(|update| update.position() <= by.stamp.position())
     }
 
     fn covers_update(&self) -> bool {
@@ -74,7 +75,8 @@ impl PlaceConsent {
     ) -> Result<Option<(Naming, PhotoFile)>, CatalogError> {
         let added = view.row(&photo.id)?.map(|row| row.added.position());
         let is_earlier = |edit: &Stamp| Some(edit.position()) < added;
-        let naming = match self.covers_update() || self.updates.iter().any(is_earlier) {
+        let is_not_later = |edit: &Stamp| Some(edit.position()) <= added;
+        let naming = match self.covers_update() || self.updates.iter().any(is_not_later) {
             true if !self.log.has_named(photo.position) => return Ok(None),
             true => Naming::Current,
             false => Naming::Former,
@@ -99,7 +101,7 @@ impl View {
         let table = self.transaction.open_table(tables::SETTINGS)?;
         Ok(Some(PlaceConsent {
             log: read_or_default(&table, tables::PLACE_LOG_KEY)?,
-            updates: read_or_default(&table, tables::UPDATES_KEY)?,
+            updates: read_or_default::<Levels>(&table, tables::LEVELS_KEY)?.areas_since,
             search,
             links,
         }))

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use kinfolio_chain::edit::Change as MemberChange;
-use kinfolio_chain::{DeviceId, Epoch, EpochAuthor, Height, Member};
+use kinfolio_chain::{DeviceId, Epoch, EpochAuthor, Height, Member, Role};
 use kinfolio_edits::cloud_link::{CloudLinkId, CloudLinks, Step};
 use kinfolio_edits::folder_in_place::{FolderLog, FolderRecord};
-use kinfolio_edits::merge::{Author, Stamp};
+use kinfolio_edits::merge::Author;
 use kinfolio_edits::own_place::PlaceLog;
 use kinfolio_edits::payload::BackupFolder;
 use kinfolio_edits::settings::{Settings, SettingsChange};
@@ -20,10 +20,18 @@ use crate::{ActionName, CatalogError, HeldId, PausedAccess, Report, Standings, r
 impl Tables<'_> {
     pub(crate) fn put_founders(&mut self, members: &[Member]) -> Result<(), CatalogError> {
         self.levels.found(members);
-        for member in members {
-            self.devices.insert(&member.id.0, member.name.as_str())?;
-            self.members.insert(&member.id.0, ())?;
+        members
+            .iter()
+            .try_for_each(|member| self.put_member(member))
+    }
+
+    fn put_member(&mut self, member: &Member) -> Result<(), CatalogError> {
+        // A backup that votes runs no program.
+        if member.role != Role::Bucket {
+            self.member_versions.join(member.id);
         }
+        self.devices.insert(&member.id.0, member.name.as_str())?;
+        self.members.insert(&member.id.0, ())?;
         Ok(())
     }
 
@@ -44,8 +52,7 @@ impl Tables<'_> {
             for device in read_members(&self.members)? {
                 self.member_changes(&MemberChange::Remove { device })?;
             }
-            self.devices.insert(&member.id.0, member.name.as_str())?;
-            self.members.insert(&member.id.0, ())?;
+            self.put_member(member)?;
         }
         Ok(())
     }
@@ -53,28 +60,20 @@ impl Tables<'_> {
     pub(crate) fn member_changes(&mut self, change: &MemberChange) -> Result<(), CatalogError> {
         self.levels.change(change);
         match change {
-            MemberChange::Join { member, .. } => {
-                self.devices.insert(&member.id.0, member.name.as_str())?;
-                self.members.insert(&member.id.0, ())?;
-            }
+            MemberChange::Join { member, .. } => self.put_member(member)?,
             MemberChange::Name { device, name } => {
                 self.devices.insert(&device.0, name.as_str())?;
             }
             MemberChange::Role { .. } | MemberChange::RecoveryKey(_) => {}
             MemberChange::Remove { device } => {
                 self.members.remove(&device.0)?;
+                self.member_versions.remove(*device);
                 let mut settings = read_settings(&self.settings)?;
                 if settings.forget(*device) {
                     self.write_settings(&settings)?;
                 }
             }
         }
-        Ok(())
-    }
-
-    pub(super) fn write_levels(&mut self) -> Result<(), CatalogError> {
-        let row = row::encode(&self.levels, "settings")?;
-        self.settings.insert(tables::LEVELS_KEY, row.as_slice())?;
         Ok(())
     }
 
@@ -96,18 +95,6 @@ impl Tables<'_> {
         change(&mut log);
         self.put_row(tables::PLACE_LOG_KEY, &log)?;
         self.put_row(tables::PLACES_KEY, &log.places(|_| true))
-    }
-
-    /// Notes that the author of this edit names photos after areas.
-    pub(crate) fn put_update(&mut self, by: Stamp) -> Result<(), CatalogError> {
-        let mut updates: Vec<Stamp> = read_or_default(&self.settings, tables::UPDATES_KEY)?;
-        if updates
-            .iter()
-            .all(|other| other.edit().device != by.edit().device)
-        {
-            updates.push(by);
-        }
-        self.put_row(tables::UPDATES_KEY, &updates)
     }
 
     pub(crate) fn put_backup_folder(

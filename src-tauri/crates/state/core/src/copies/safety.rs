@@ -538,8 +538,8 @@ pub async fn resolve(core: &Core, mut query: Query) -> Result<Query> {
 /// on this device's disk, and `theirs` is what the other device has recorded.
 ///
 /// A folder that is not on this device's disk may be a network share of the other PC. A photo on that PC and in the
-/// backup would then be on one disk. So the answer is no until that PC has recorded otherwise, which it does from
-/// feature level 3 on. The answer stays no if that PC never sees the folder.
+/// backup would then be on one disk. So the answer is no until that PC has recorded otherwise.
+/// The answer stays no if that PC never sees the folder.
 fn is_apart_from_other(
     address: &str,
     is_here: Option<bool>,

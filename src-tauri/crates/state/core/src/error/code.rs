@@ -53,7 +53,6 @@ impl LibraryError {
     /// The kind of error with its stable name.
     pub fn code(&self) -> Code {
         match self {
-            Self::OutdatedDevices => Code::Conflict("outdated_devices"),
             Self::PhotoUnknown { .. } => Code::NotFound("photo_unknown"),
             Self::Purged { .. } => Code::NotFound("purged"),
             Self::OriginalMissing { away, .. } if away.is_empty() => {

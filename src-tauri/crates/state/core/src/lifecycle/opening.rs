@@ -45,7 +45,6 @@ use crate::tasks::Tasks;
 use crate::tasks::power::Power;
 use crate::tasks::worker;
 use crate::writing::Writing;
-use crate::writing::feature_level;
 use crate::{Core, Inner};
 
 /// The first step: the library is locked, and its stores of files are open.
@@ -272,7 +271,6 @@ impl CoreParts {
         worker::start(&core, followers::IndexFollower { indexed });
         worker::start(&core, followers::DeviceEvents);
         if self.is_node {
-            worker::start(&core, feature_level::Announcing);
             worker::start(&core, pending::FromDevices);
         }
         worker::start(&core, crate::writing::reports::Migrating);

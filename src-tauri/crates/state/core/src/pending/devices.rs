@@ -3,7 +3,6 @@
 //! For example, two of four PCs are on. They cannot decide a block, but each should show the other's new photos.
 //! [`Offer`] serves this device's bundles, and the worker `FromDevices` polls the other devices for theirs.
 
-use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
@@ -14,7 +13,7 @@ use kinfolio_node::{
     OpenedFile,
 };
 
-use super::{Finding, Source, encode, outdated_voter, take};
+use super::{Finding, Source, encode, take};
 use crate::Core;
 use crate::error::{LibraryError, Result};
 use crate::gate::Gate;
@@ -109,7 +108,7 @@ impl Device<'_> {
         ))
     }
 
-    /// Downloads a list or a bundle. `None` if the device has gone, or runs a version without bundles.
+    /// Downloads a list or a bundle. `None` if the device has gone.
     async fn fetch(&self, file: FileRef, offset: u64) -> Option<Bytes> {
         read_whole(
             self.0.fetch(self.1, file, offset).await.ok()?,
@@ -144,7 +143,7 @@ pub async fn has_heard_all(core: &Core) -> Result<bool> {
                         .map_err(LibraryError::Submit)?
                         .contains(&Holding::Missing)
                 }
-                // An older version offers no list, but its status says how many edits are pending.
+                // The device has not answered, but its status says how many edits are pending.
                 None => node
                     .status()
                     .members
@@ -179,30 +178,18 @@ impl Worker for FromDevices {
         if node.status().quorum || devices.is_empty() || !core.may_record() {
             return Ok(Next::Change);
         }
-        let mut lists = Vec::new();
-        let mut updated = BTreeSet::new();
         for device in devices {
-            if let Some((_, list)) = Device(node, device).list().await {
-                updated.insert(device);
-                lists.push((device, list));
-            }
-        }
-        if outdated_voter(core, &updated)?.is_none() {
-            for (device, list) in lists {
-                let mut listing = list
-                    .into_iter()
-                    .map(|range| ((range, ()), Finding::Open))
-                    .collect();
-                let is_new = |_: &EditRange, holding| holding == Holding::Missing;
-                take(
-                    (node, &mut Gate::of(core)),
-                    &Device(node, device),
-                    &mut listing,
-                    Intake::InOrder,
-                    is_new,
-                )
-                .await?;
-            }
+            let source = Device(node, device);
+            let Some((_, list)) = source.list().await else {
+                continue;
+            };
+            let mut listing = list
+                .into_iter()
+                .map(|range| ((range, ()), Finding::Open))
+                .collect();
+            let is_new = |_: &EditRange, holding| holding == Holding::Missing;
+            let taker = (node, &mut Gate::of(core));
+            take(taker, &source, &mut listing, Intake::InOrder, is_new).await?;
         }
         Ok(Next::Within(POLL_EVERY))
     }

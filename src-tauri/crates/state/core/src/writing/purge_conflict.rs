@@ -6,8 +6,8 @@
 //! is a photo that a stolen device has purged. While such work may still be on its way, the copies are kept.
 
 use kinfolio_catalog::{
-    FeatureLevel, FileHash, HistoryEntry, HistoryEvent, Levels, LibraryEdit, PhotoAdded,
-    PhotoChange, Standings, View,
+    FileHash, HistoryEntry, HistoryEvent, Levels, LibraryEdit, PhotoAdded, PhotoChange, Standings,
+    View,
 };
 use kinfolio_node::{MemberStatus, Role};
 

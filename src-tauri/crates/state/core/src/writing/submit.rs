@@ -13,7 +13,7 @@ use crate::error::{LibraryError, Result};
 use crate::gate::{Cause, Exposure, Gate, Passed, Share};
 pub use crate::payload::{PHOTOS_PER_PAYLOAD, edit_context, undoable_context};
 use crate::projection::updating;
-use crate::writing::{feature_level, large_changes};
+use crate::writing::large_changes;
 
 /// Whether an edit is decided or pending.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -126,7 +126,6 @@ pub async fn send_for(
 
 /// Gives edits that have passed the gate to the node, and waits until the view shows them, decided or pending.
 async fn submit(core: &Core, payloads: Vec<Bytes>) -> Result<Sent> {
-    feature_level::announce_if_needed_first(core).await?;
     let receipt: Receipt = core
         .node()
         .submit(payloads)
@@ -138,9 +137,6 @@ async fn submit(core: &Core, payloads: Vec<Bytes>) -> Result<Sent> {
             // The edits are in the ledger, so they will be shown after the next start.
             Ok(()) | Err(LibraryError::Closing) => {}
             Err(error) => return Err(error.of_change(true)),
-        }
-        if let Err(error) = feature_level::announce(core).await {
-            tracing::warn!(%error, "cannot record which feature level this device supports");
         }
         let settled = CommitState::Committed;
         return Ok(Sent {

@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 
 use super::{Author, Stamp};
 use crate::label::{LabelKind, LabelRename};
-use crate::level::FeatureLevel;
 
 /// All labels that were ever added or removed, each with its current adds on the photo.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -72,7 +71,7 @@ impl Add {
         if !author.has_seen(&self.by) {
             return false;
         }
-        if author.level < FeatureLevel::LABELS_FOLLOW_RENAMES {
+        if !author.rules.labels_follow_renames {
             return true;
         }
         let mut unseen = self.renames.iter().filter(|one| !author.has_seen(one));
@@ -194,8 +193,7 @@ impl LabelSet {
             let state = self.state(&label);
             let known = |add: &Add| add.is_known(author, SAME_NAME);
             // Adds that were renamed to this label without the author's knowledge are kept.
-            if author.level >= FeatureLevel::LABELS_FOLLOW_RENAMES && !state.adds.iter().any(known)
-            {
+            if author.rules.labels_follow_renames && !state.adds.iter().any(known) {
                 continue;
             }
             self.remove(author, &label, SAME_NAME);

@@ -6,7 +6,7 @@ use proptest::{prop_assert_eq, proptest};
 
 use super::*;
 use crate::conflict::FieldValue;
-use crate::level::FeatureLevel;
+use crate::rules::MergeRules;
 
 /// Edit number `seq` of device `device`, in block `height`, whose author had seen `base`.
 fn author(device: u8, seq: u64, height: Height, base: Height) -> Author {
@@ -21,7 +21,7 @@ fn author(device: u8, seq: u64, height: Height, base: Height) -> Author {
     Author {
         stamp: Stamp::new(edit, height),
         seen: super::Seen::new(base, &[]),
-        level: FeatureLevel::FIRST,
+        rules: MergeRules::TODAY,
         written_ms: None,
     }
 }

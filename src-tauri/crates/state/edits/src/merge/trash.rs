@@ -4,7 +4,6 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Annotations, Author, Effect, Names, PreviousValues, Stamp};
-use crate::level::FeatureLevel;
 use crate::payload::PhotoChange;
 use crate::register::{Entry, Register};
 
@@ -22,24 +21,24 @@ impl RecentWork {
         self.checked(author).find(|stamp| !author.has_seen(stamp))
     }
 
-    /// Whether another device worked on the photo after `stamp`. At lower levels, the whole block counts as after.
+    /// Whether another device worked on the photo after `stamp`.
     fn by_others_since(&self, author: &Author, stamp: &Stamp) -> bool {
-        let index = if author.level < FeatureLevel::SEEN_PENDING {
-            0
-        } else {
+        let index = if author.rules.all_work_counts {
             stamp.index
+        } else {
+            0
         };
         self.checked(author).any(|one| {
             one.device != stamp.device && (one.height, one.index) >= (stamp.height, index)
         })
     }
 
-    /// Lower levels know only the last two devices.
+    /// The work that counts for this author.
     fn checked(&self, author: &Author) -> impl Iterator<Item = Stamp> {
-        let count = if author.level < FeatureLevel::SEEN_PENDING {
-            2
-        } else {
+        let count = if author.rules.all_work_counts {
             usize::MAX
+        } else {
+            2
         };
         self.0.iter().copied().take(count)
     }
@@ -63,8 +62,8 @@ impl Annotations {
         names: &Names,
         added: impl Into<Option<Stamp>>,
     ) -> Effect {
-        let is_skipped_by_some = author.level < FeatureLevel::HIDING && change.sets_visibility();
-        if author.level < FeatureLevel::WORK_KEEPS_PHOTOS || is_skipped_by_some {
+        let is_no_work = !author.rules.hiding_is_work && change.sets_visibility();
+        if !author.rules.work_keeps_photos || is_no_work {
             return self.apply(author, change, names);
         }
         if is_work(change) {
@@ -105,7 +104,7 @@ impl Annotations {
         change: &PhotoChange,
         names: &Names,
     ) -> PreviousValues {
-        if author.level < FeatureLevel::WORK_KEEPS_PHOTOS {
+        if !author.rules.work_keeps_photos {
             let labels = change.labels_only();
             return self.apply(author, &labels, names).before;
         }
@@ -160,7 +159,7 @@ impl Annotations {
 
     /// Whether the photo may be purged: it is in the trash, and the author has seen all work on it.
     pub fn purge(&mut self, author: &Author) -> bool {
-        if author.level < FeatureLevel::WORK_KEEPS_PHOTOS {
+        if !author.rules.work_keeps_photos {
             return self.trashed();
         }
         let purged = self.trashed() && self.worked.unseen_by(author).is_none();
@@ -173,7 +172,7 @@ impl Annotations {
 
     /// Restores a purged photo whose file was added again.
     pub fn restore_purged(&mut self, author: &Author) {
-        if self.trashed() || author.level < FeatureLevel::WORK_KEEPS_PHOTOS {
+        if self.trashed() || !author.rules.work_keeps_photos {
             self.trash = Register::default();
         }
     }
@@ -199,7 +198,7 @@ impl Annotations {
     /// Undoes the edit `stamp`, which had replaced `before`; returns whether any of its values were still current.
     /// The photo does not return to the trash if others have worked on it since.
     pub fn undo(&mut self, author: &Author, stamp: &Stamp, mut before: PreviousValues) -> bool {
-        if author.level < FeatureLevel::WORK_KEEPS_PHOTOS {
+        if !author.rules.work_keeps_photos {
             return self.take_back(stamp, before, false);
         }
         let was_trashed = self.trashed();
@@ -210,7 +209,7 @@ impl Annotations {
         if was_trashed && !self.trashed() {
             self.worked.note(author.stamp);
         }
-        if !was_trashed && self.trashed() && author.level >= FeatureLevel::WHOLE_PHOTOS {
+        if !was_trashed && self.trashed() && author.rules.work_keeps_whole_photos {
             // The value keeps its first writer, so that a further undo can take that back too.
             self.trashed_again = self.trash.last().map(|last| (last.by.stamp, author.stamp));
         }
@@ -220,8 +219,8 @@ impl Annotations {
     /// Undoes the import `added` by moving the photo to the trash, unless a user has moved it to or from the trash
     /// before, or works with it. Returns whether it was moved.
     pub fn undo_adding(&mut self, author: &Author, added: &Stamp) -> bool {
-        let rules = author.level >= FeatureLevel::WORK_KEEPS_PHOTOS;
-        let is_wanted = rules && self.worked.by_others_since(author, added);
+        let is_wanted =
+            author.rules.work_keeps_photos && self.worked.by_others_since(author, added);
         let goes = self.trash.is_untouched() && !is_wanted;
         if goes {
             self.trash.overwrite(author, true);

@@ -8,7 +8,6 @@ use super::{CAPTION_CHARS_MAX, RATING_MAX};
 use crate::field::{self, FieldError};
 use crate::guess::{Answer, Guess};
 use crate::label::{LabelError, LabelFault, LabelKind};
-use crate::level::FeatureLevel;
 use crate::people::MARKS_MAX;
 use kinfolio_metadata::{
     Adjustments, AdjustmentsError, Colours, FaceMark, Position, Reframing, WallTime,
@@ -31,7 +30,7 @@ pub struct PhotoChange {
     pub remove_people: Vec<String>,
     /// The caption; an empty one removes it.
     pub caption: Option<String>,
-    /// The title; an empty one removes it. Needs [`FeatureLevel::TITLES`].
+    /// The title; an empty one removes it.
     pub title: Option<String>,
     /// The rating, 1 to 5, or 0 for none.
     pub rating: Option<u8>,
@@ -51,14 +50,13 @@ pub struct PhotoChange {
     pub archived: Option<bool>,
     /// Only with [`LibraryEdit::Found`](super::LibraryEdit::Found): a newer XMP sidecar, packed.
     pub sidecar: Option<Vec<u8>>,
-    /// `true` shows each of them on its own, though it seems to belong to another file; `false` takes that back. Needs
-    /// [`FeatureLevel::SEPARATED_FILES`](crate::FeatureLevel::SEPARATED_FILES).
+    /// `true` shows each of them on its own, though it seems to belong to another file; `false` takes that back.
     pub separate: Option<bool>,
-    /// How they are shown; the default resets them. Needs [`FeatureLevel::ADJUSTMENTS`].
+    /// How they are shown; the default resets them.
     pub adjustments: Option<Adjustments>,
-    /// Decisions about faces. Needs [`FeatureLevel::RECOGNITION`].
+    /// Decisions about faces.
     pub faces: Vec<FaceMark>,
-    /// A guessed capture time. This and the next two need [`FeatureLevel::PROPOSALS`].
+    /// A guessed capture time.
     pub guessed_time: Option<Guess<WallTime>>,
     /// A guessed position.
     pub guessed_position: Option<Guess<Position>>,
@@ -66,8 +64,7 @@ pub struct PhotoChange {
     pub answer: Option<Answer>,
     /// With `trash` and `answer`: the photo of which they are copies. Only their history has it.
     pub replaced_by: Option<crate::FileHash>,
-    /// What becomes of the one file that the change names, before the rest applies to its photo. Needs
-    /// [`FeatureLevel::EDITED_VERSIONS`].
+    /// What becomes of the one file that the change names, before the rest applies to its photo.
     pub version: Option<crate::VersionStep>,
 }
 
@@ -111,45 +108,9 @@ pub enum ChangeError {
 }
 
 impl PhotoChange {
-    /// The lowest feature level that has all of its fields.
-    pub fn level(&self) -> FeatureLevel {
-        let separate = self.separate.map(|_| FeatureLevel::SEPARATED_FILES);
-        let adjustments = self.adjustments.map(|all| {
-            if all.colours == Colours::default() {
-                FeatureLevel::ADJUSTMENTS
-            } else {
-                FeatureLevel::COLOURS
-            }
-        });
-        let faces = self.faces.first().map(|_| FeatureLevel::RECOGNITION);
-        let is_mixed = self.sets_visibility() && !self.sets_only_visibility();
-        let is_proposed =
-            self.answer.is_some() || self.guessed_time.is_some() || self.guessed_position.is_some();
-        let has_area = self.guessed_position.is_some_and(|guess| guess.is_area());
-        separate
-            .max(has_area.then_some(FeatureLevel::TRIP_AREAS))
-            .max(is_proposed.then_some(FeatureLevel::PROPOSALS))
-            .max(is_mixed.then_some(FeatureLevel::HIDING))
-            .max(adjustments)
-            .max(faces)
-            .max(self.version.map(|_| FeatureLevel::EDITED_VERSIONS))
-            .max(self.title.as_ref().map(|_| FeatureLevel::TITLES))
-            .unwrap_or(FeatureLevel::FIRST)
-    }
-
     /// Whether it hides or archives photos, or takes that back.
     pub fn sets_visibility(&self) -> bool {
         self.hidden.or(self.archived).is_some()
-    }
-
-    /// Whether it does nothing else.
-    pub(crate) fn sets_only_visibility(&self) -> bool {
-        let alone = PhotoChange {
-            hidden: self.hidden,
-            archived: self.archived,
-            ..PhotoChange::default()
-        };
-        self.sets_visibility() && *self == alone
     }
 
     /// The labels of a list that it adds.

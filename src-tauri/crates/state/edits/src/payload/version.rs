@@ -25,8 +25,7 @@ pub struct FileChange {
     pub sidecar: Vec<u8>,
     /// Whether the photo keeps its values and its picture, because a link would show more with the new ones.
     pub is_withheld: bool,
-    /// What has happened to the picture, unless its data is known to be the same. Needs
-    /// [`FeatureLevel::EDITED_VERSIONS`](crate::FeatureLevel::EDITED_VERSIONS).
+    /// What has happened to the picture, unless its data is known to be the same.
     pub edit: Option<PictureEdit>,
 }
 

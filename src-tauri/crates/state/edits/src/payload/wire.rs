@@ -28,7 +28,7 @@ use taken::{time_from_wire, time_to_wire};
 
 use super::{ActionName, ChangeError, DecodedEdit, EditContext, LibraryEdit};
 use crate::ids::{ActionId, FileHash};
-use crate::level::FeatureLevel;
+use crate::rules::RulesVersion;
 use crate::settings::SettingsError;
 
 #[allow(clippy::all)]
@@ -226,10 +226,9 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
         LibraryEdit::AccessPaused(paused) => paused_access::paused_to_wire(paused),
         LibraryEdit::AccessResumed(hashes) => paused_access::resumed_to_wire(hashes),
         LibraryEdit::CloudLink(id, step) => cloud_link::to_wire(*id, step),
+        LibraryEdit::Nothing => proto::library_edit::Edit::Nothing(proto::Nothing {}),
         LibraryEdit::Supports(level) => {
-            proto::library_edit::Edit::FeaturesSupported(proto::FeaturesSupported {
-                level: level.0,
-            })
+            proto::library_edit::Edit::FeaturesSupported(proto::FeaturesSupported { level: *level })
         }
     };
     let message = proto::LibraryEdit {
@@ -239,6 +238,7 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
             .map(|action| action.0.to_vec())
             .unwrap_or_default(),
         written_ms: context.written_ms,
+        rules: context.rules.0,
         phone: context
             .phone
             .map(|phone| phone.0.to_vec())
@@ -256,7 +256,8 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
     // Decoding drops unknown fields, so the message becomes shorter if there are any.
     let says_more = message.encoded_len() < bytes.len();
     let is_photo = matches!(message.edit, Some(proto::library_edit::Edit::PhotoAdded(_)));
-    if says_more && !is_photo {
+    let rules = RulesVersion(message.rules);
+    if says_more && !is_photo || rules > RulesVersion::TODAY {
         return Err(DecodeError::Newer);
     }
     let edit = match message.edit.ok_or(DecodeError::Newer)? {
@@ -279,8 +280,9 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
             device: DeviceId(array(&undone.device).ok_or(DecodeError::ActionName)?),
             action: ActionId(array(&undone.action).ok_or(DecodeError::ActionName)?),
         }),
+        proto::library_edit::Edit::Nothing(_) => LibraryEdit::Nothing,
         proto::library_edit::Edit::FeaturesSupported(supported) => {
-            LibraryEdit::Supports(FeatureLevel(supported.level))
+            LibraryEdit::Supports(supported.level)
         }
         proto::library_edit::Edit::BackupFound(found) => {
             LibraryEdit::BackupFound(super::BackupFolder {
@@ -359,6 +361,7 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
         action: array(&message.action).map(ActionId),
         written_ms: message.written_ms,
         phone: array(&message.phone).map(crate::SenderId),
+        rules,
     };
     Ok(DecodedEdit {
         edit,

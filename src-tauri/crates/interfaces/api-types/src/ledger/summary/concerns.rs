@@ -116,6 +116,8 @@ pub(super) fn before_risks(status: &LedgerStatus) -> Option<Concern> {
     let bucket = status.bucket.as_ref();
     let folders = folders(status);
     let needed = status.overdue.iter().find(|one| one.unsafe_originals > 0);
+    let is_awaited = |one: &&MemberBody| one.outdated && one.reported.is_none();
+    let older = status.members.iter().find(is_awaited);
     // The index catches up with each part of a large change, so its progress would begin again and again.
     let indexing = status
         .indexing
@@ -129,6 +131,10 @@ pub(super) fn before_risks(status: &LedgerStatus) -> Option<Concern> {
         after_theft(theft)
     } else if status.lost_files.iter().any(|file| !file.repaired) {
         warn(SentenceId::FileLost)
+    } else if let Some(older) = older {
+        Concern::new(Tone::Warning, SentenceId::UpdateOther.naming(&older.name))
+            .advising(AdviceId::UpdateOther.naming(&older.name))
+            .after(SentenceId::Unsure)
     } else if status.access_paused {
         warn(SentenceId::AccessPaused).advising(AdviceId::AccessPaused)
     } else if status.links_to_clean > 0 {

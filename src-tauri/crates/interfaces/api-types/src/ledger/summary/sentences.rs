@@ -59,6 +59,7 @@ pub enum SentenceId {
     Restored,
     ReadOnly,
     Update,
+    UpdateOther,
     Repairing,
     Copied,
     Superseded,
@@ -145,6 +146,7 @@ pub struct Advice {
 pub enum AdviceId {
     Lost,
     Update,
+    UpdateOther,
     Repairing,
     Copied,
     Superseded,

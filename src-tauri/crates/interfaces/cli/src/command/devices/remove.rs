@@ -87,7 +87,7 @@ pub(super) async fn stolen(api: &Api, args: &RemoveArgs, output: &Output) -> Res
     }
     steps = api.get(THEFT).await?;
     let mut new_key = None;
-    if steps.needs_key && !steps.removing && steps.outdated.is_empty() {
+    if steps.needs_key && !steps.removing {
         new_key = Some(recovery_key::replace(api, args.yes, output).await?);
         steps = api.get(THEFT).await?;
     }
@@ -129,11 +129,6 @@ fn describe(Stolen { steps, new_key }: &Stolen) -> String {
     );
     match new_key {
         Some(key) => push_line!(text, "{}", key.describe()),
-        None if steps.needs_key => push_line!(
-            text,
-            "The recovery key is NOT replaced. Update and start Kinfolio on {}, then run this command again.",
-            safe(&steps.outdated.join(", "))
-        ),
         None => push_line!(
             text,
             "The recovery key is replaced. `kinfolio recovery-key` prints it."

@@ -1,8 +1,6 @@
 //! Tests of searches that are sentences.
 
-use kinfolio_catalog::{
-    FeatureLevel, FileHash, Guess, GuessSource, Kind, LibraryEdit, PhotoAdded, PhotoChange,
-};
+use kinfolio_catalog::{FileHash, Guess, GuessSource, Kind, LibraryEdit, PhotoAdded, PhotoChange};
 
 use super::library::{Library, at, photo, tags};
 use crate::query::{Asked, Meaning, Query, Sort};
@@ -111,7 +109,6 @@ fn with_trips() -> (Library, Vec<FileHash>) {
     let all = Vec::from_iter(photos().into_iter().chain(at_home).chain(trips.clone()));
     let ids = all.iter().map(|one| one.id).collect();
     let mut library = Library::of(all);
-    library.edit([LibraryEdit::Supports(FeatureLevel::NEWEST)]);
     for (pair, source) in trips
         .chunks(2)
         .zip([GuessSource::TripCountry, GuessSource::TripRegion])

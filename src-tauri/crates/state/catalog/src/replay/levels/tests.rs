@@ -5,7 +5,7 @@ use kinfolio_chain::InvitationId;
 
 use super::*;
 
-const NEW: FeatureLevel = FeatureLevel(2);
+const NEW: FeatureLevel = 2;
 
 fn member(n: u8, role: Role) -> Member {
     let key = SigningKey::from_bytes(&[n; 32]).verifying_key();
@@ -42,13 +42,13 @@ fn founded(voters: &[u8]) -> Levels {
 /// The level after a block with these announcements and membership changes.
 fn after(levels: &mut Levels, announced: &[(u8, FeatureLevel)], changes: &[Change]) -> u32 {
     for &(n, level) in announced {
-        levels.announce(id(n), level);
+        levels.announced.insert(id(n).0, level);
     }
     for change in changes {
         levels.change(change);
     }
     levels.end_block();
-    levels.level().0
+    levels.level
 }
 
 #[test]
@@ -62,8 +62,8 @@ fn the_level_rises_when_the_last_voter_supports_it() {
 #[test]
 fn the_level_rises_to_the_highest_that_all_voters_support() {
     let mut levels = founded(&[1, 2]);
-    assert_eq!(after(&mut levels, &[(1, FeatureLevel(9))], &[]), 1);
-    assert_eq!(after(&mut levels, &[(2, FeatureLevel(5))], &[]), 5);
+    assert_eq!(after(&mut levels, &[(1, 9)], &[]), 1);
+    assert_eq!(after(&mut levels, &[(2, 5)], &[]), 5);
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn a_downgraded_device_and_the_bucket_change_nothing() {
     let mut levels = founded(&[1]);
     assert_eq!(after(&mut levels, &[(1, NEW)], &[]), 2);
     assert_eq!(after(&mut levels, &[], &[joins(9, Role::Bucket)]), 2);
-    assert_eq!(after(&mut levels, &[(1, FeatureLevel::FIRST)], &[]), 2);
+    assert_eq!(after(&mut levels, &[(1, 1)], &[]), 2);
 }
 
 #[test]
