@@ -3,7 +3,6 @@
 //! For example, two of four PCs are on. They cannot decide a block, but each should show the other's new photos.
 //! [`Offer`] serves this device's bundles, and the worker `FromDevices` polls the other devices for theirs.
 
-use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
@@ -14,7 +13,7 @@ use kinfolio_node::{
     OpenedFile,
 };
 
-use super::{Finding, Source, encode, outdated_voter, take};
+use super::{Finding, Source, encode, take};
 use crate::Core;
 use crate::error::{LibraryError, Result};
 use crate::gate::Gate;
@@ -179,30 +178,18 @@ impl Worker for FromDevices {
         if node.status().quorum || devices.is_empty() || !core.may_record() {
             return Ok(Next::Change);
         }
-        let mut lists = Vec::new();
-        let mut updated = BTreeSet::new();
         for device in devices {
-            if let Some((_, list)) = Device(node, device).list().await {
-                updated.insert(device);
-                lists.push((device, list));
-            }
-        }
-        if outdated_voter(core, &updated)?.is_none() {
-            for (device, list) in lists {
-                let mut listing = list
-                    .into_iter()
-                    .map(|range| ((range, ()), Finding::Open))
-                    .collect();
-                let is_new = |_: &EditRange, holding| holding == Holding::Missing;
-                take(
-                    (node, &mut Gate::of(core)),
-                    &Device(node, device),
-                    &mut listing,
-                    Intake::InOrder,
-                    is_new,
-                )
-                .await?;
-            }
+            let source = Device(node, device);
+            let Some((_, list)) = source.list().await else {
+                continue;
+            };
+            let mut listing = list
+                .into_iter()
+                .map(|range| ((range, ()), Finding::Open))
+                .collect();
+            let is_new = |_: &EditRange, holding| holding == Holding::Missing;
+            let taker = (node, &mut Gate::of(core));
+            take(taker, &source, &mut listing, Intake::InOrder, is_new).await?;
         }
         Ok(Next::Within(POLL_EVERY))
     }
