@@ -472,6 +472,28 @@ fn only_the_files_that_ask_the_gate_write_to_the_ledger() {
     );
 }
 
+/// Edits name their rules, so no feature has to ask what other devices understand.
+#[test]
+fn only_replay_compares_feature_levels() {
+    let mut files = sources();
+    files.retain(|path| {
+        let is_test = path
+            .iter()
+            .any(|part| part == "tests" || part == "tests.rs");
+        let text = fs::read_to_string(path).unwrap();
+        !is_test && (text.contains("FeatureLevel") || text.contains("Supports(level"))
+    });
+    // The second one only converts the announcements in older ledgers.
+    let expected = [
+        "state/catalog/src/replay/levels.rs",
+        "state/edits/src/payload/wire.rs",
+    ];
+    assert_eq!(
+        BTreeSet::from_iter(files),
+        BTreeSet::from(expected.map(|file| root().join("src-tauri/crates").join(file)))
+    );
+}
+
 /// A test that polls does not say when something must have happened, and in real time it is slow. This keeps tests
 /// from growing a habit of it. A helper that waits for one fixed thing counts once, however many tests call it.
 #[test]

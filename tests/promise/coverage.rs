@@ -14,7 +14,7 @@ use crate::step::{
 const COVERED: &[(Kind, &str)] = &[
     (
         Kind::Import,
-        "photo_added features_supported originals_verified action written_ms Person routes/files.rs",
+        "photo_added originals_verified action written_ms rules Person routes/files.rs",
     ),
     (
         Kind::Edit,
@@ -143,6 +143,8 @@ fn every_kind_of_edit_and_every_way_in_has_a_step() {
             .lines()
             .filter_map(|path| Some(&path[path.rmatch_indices('/').nth(1)?.0 + 1..])),
     );
+    // Only older ledgers have it.
+    names.remove("features_supported");
     let kinds = [all_kinds(), folder_kinds(), sharing_kinds()].concat();
     let planned = COVERED
         .iter()

@@ -9,6 +9,8 @@
 //! the file can be lost. So a step writes the new form durably before it deletes the old one.
 
 mod caches;
+mod checkpoints;
+mod first_edit;
 mod held_changes;
 mod in_place;
 mod name_dates;
@@ -39,12 +41,14 @@ pub(crate) use purges::has_cancelled_purge;
 /// All steps. Libraries store their positions, so add a new one at the end, and never remove one.
 const MIGRATIONS: &[Step] = &[
     Step::Files(caches::delete),
+    Step::Files(checkpoints::remove),
     Step::Files(purges::cancel),
     Step::Files(in_place::convert),
     Step::Files(watched::convert_seen_files),
     Step::Files(watched::follow_folders_in_place),
     Step::Files(transfers::complete_records),
     Step::Files(reports::separate_removals),
+    Step::Ledger(|core| first_edit::write(core).boxed()),
     Step::Ledger(|core| reports::record(core).boxed()),
     Step::Ledger(|core| held_changes::record(core).boxed()),
     Step::Background(|core| name_dates::record(core).boxed()),

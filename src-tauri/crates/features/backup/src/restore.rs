@@ -49,6 +49,7 @@ pub(crate) use gap::RepeatingPurges;
 
 pub use access::{Paused, PausedKind, Resumed, is_access_paused, paused_access, resume_access};
 pub use continuation::ContinuationCheck;
+pub use gap::add_first_edit;
 pub use kinfolio_core::services::RestoreMode;
 
 /// What no backup holds, so that people have to set it up again after a restore.

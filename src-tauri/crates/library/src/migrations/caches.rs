@@ -17,15 +17,6 @@ pub(super) fn delete(layout: &Layout) -> Result<()> {
     let videos = layout.root().join("thumbs/videos");
     ignore_missing(files::remove_dir_all(&videos)).doing("remove", &videos)?;
 
-    // Up to 0.5, devices exchanged checkpoints of the catalogue.
-    for name in [
-        "catalog.false",
-        "bucket-checkpoint",
-        "bucket-checkpoint.card",
-    ] {
-        old_files::remove(layout, name)?;
-    }
-
     // The journal of 0.2 has no checksums. Its photos are read again.
     let journal = layout.reread();
     if fs::read(&journal).is_ok_and(|bytes| !AppendLog::begins_intact(&bytes)) {

@@ -3,5 +3,4 @@
 
 pub mod founding;
 pub mod location;
-mod old_checkpoints;
 pub mod opening;

@@ -13,7 +13,7 @@ use std::path::Path;
 
 use bytes::Bytes;
 use kinfolio_backup_branches::joining::{RESTORE_AUTHOR, empty_copy, ledger_has};
-use kinfolio_catalog::{FileHash, LibraryEdit, SettingsChange, View};
+use kinfolio_catalog::{FileHash, LibraryEdit, RulesVersion, SettingsChange, View};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::tasks::power;
@@ -89,15 +89,12 @@ pub(super) async fn add(
 
 /// Gives the restored ledger of an older version its first edit with today's rules, before all its pending edits.
 /// Without it, the epoch would lower the feature level to 1, and a title that a lost PC had pending would be skipped.
-pub(super) async fn add_first_edit(node: &Node, view: &View) -> Result<()> {
+pub async fn add_first_edit(node: &Node, view: &View) -> Result<()> {
     if view.snapshot().member_versions()?.are_all_edits_older() {
-        add(
-            node,
-            view,
-            EditOrder::First,
-            vec![LibraryEdit::Nothing.encode()],
-        )
-        .await?;
+        // The id is always the same, so the node takes this edit only once.
+        let first = first_edit(EditOrder::First, RulesVersion::TODAY.0.into());
+        let copy = Batch::unsigned_copy(first, 0, vec![first], vec![LibraryEdit::Nothing.encode()]);
+        node.adopt(vec![copy]).await.map_err(LibraryError::Submit)?;
     }
     Ok(())
 }

@@ -30,7 +30,6 @@ use crate::folder::files::{lock, small_files};
 use crate::folder::layout::{Layout, folder_marks};
 use crate::folder::reserve;
 use crate::folder::token::Token;
-use crate::lifecycle::old_checkpoints::remove_old_checkpoints;
 use crate::pending;
 use crate::projection::Projection;
 use crate::projection::catching_up::CatchingUp;
@@ -114,7 +113,6 @@ impl Locked {
         small_files::check_all(layout.root());
         Token::replace_if_lost(&layout.token());
         let settings = DeviceSettings::read(&layout.settings())?;
-        remove_old_checkpoints(&layout)?;
         // What cannot be deleted only takes room.
         let _ = files::remove_dir_all(layout.scratch());
         let root = layout.root();

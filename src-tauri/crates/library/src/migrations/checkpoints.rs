@@ -1,0 +1,28 @@
+//! Removes what checkpoints have left in a library's folder. A *checkpoint* was a copy of the catalogue, which versions
+//! up to 0.5 took from the inviting device or from the backup, and compared with the ledger only later.
+//!
+//! Such a catalogue is never used, because it has an older format. It is deleted with its folder when the library opens.
+
+use kinfolio_common::files::{self, ignore_missing};
+use kinfolio_core::error::{IoContext, Result};
+use kinfolio_core::folder::layout::Layout;
+use kinfolio_node::IDENTITY_FOLDER;
+
+use super::old_files;
+
+/// Exists if the checkpoint did not agree with the ledger.
+const FOUND_FALSE: &str = "catalog.false";
+
+pub(super) fn remove(layout: &Layout) -> Result<()> {
+    // The checkpoint's height is that of the ledger when this device joined, unless the checkpoint was false.
+    let height = layout.root().join(IDENTITY_FOLDER).join("has-seen");
+    let moved = if layout.root().join(FOUND_FALSE).exists() {
+        files::remove_file(&height)
+    } else {
+        files::rename(&height, height.with_file_name("joined-at"))
+    };
+    ignore_missing(moved).doing("move", &height)?;
+    [FOUND_FALSE, "bucket-checkpoint", "bucket-checkpoint.card"]
+        .into_iter()
+        .try_for_each(|name| old_files::remove(layout, name))
+}
