@@ -123,9 +123,9 @@ pub(crate) enum Failure {
     NodeUnreachable { path: PathBuf, source: io::Error },
     /// The node that owns the library has another version than this command.
     #[error(
-        "Kinfolio {running} is running, but this command is Kinfolio {}: restart the app or `kinfolio serve` with the \
-        same version, then try again",
-        env!("CARGO_PKG_VERSION")
+        "Kinfolio {running} is running, but this command is Kinfolio {own}: restart the app or `kinfolio serve` with \
+        the same version, then try again",
+        own = env!("CARGO_PKG_VERSION")
     )]
     OtherVersion { running: String },
     /// The API returned an invalid response.

@@ -177,7 +177,7 @@ mod tests {
             segment: 2,
             height: 7,
         });
-        assert_eq!(forgery, Gap::Forged(7).describe("ab12", 2).into());
+        assert_eq!(forgery, Trouble::from(Gap::Forged(7).describe("ab12", 2)));
         let second = after_restart(News::TwoLedgers(continued_elsewhere("Spare")));
         assert_eq!(second.code, Some("two_ledgers"));
     }
