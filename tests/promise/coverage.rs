@@ -48,7 +48,7 @@ const COVERED: &[(Kind, &str)] = &[
     (Kind::Drop, "originals_kept"),
     (Kind::Damage, "originals_lost"),
     (Kind::Rename, "label_made label_moved place_changed"),
-    (Kind::Released("72c6356"), "photos_reread"),
+    (Kind::Released("72c6356"), "photos_reread nothing"),
     (
         Kind::DeliverAndUndo(Way::Folder),
         "photos_delivered routes/imports.rs",

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use kinfolio_access::{Credential, Grant, Scope, TokenHash, secrets, tokens};
 use kinfolio_catalog::settings::NamedToken;
-use kinfolio_catalog::{EditContext, FileHash, HistoryEntry, HistoryEvent, SenderId};
+use kinfolio_catalog::{FileHash, HistoryEntry, HistoryEvent, SenderId};
 use kinfolio_core::Core;
 use kinfolio_core::error::{Code, LibraryError, Result};
 use kinfolio_messages::Message;

@@ -42,17 +42,6 @@ pub async fn choose(library: &Library, edit: EditId) -> Result<CommitState> {
     change_settings(library, change.ok_or(HouseholdError::ConflictUnknown)?).await
 }
 
-/// Checks that a time zone exists, and that all devices know this setting.
-async fn check_time_zone(library: &Library, zone: Option<&str>) -> Result<()> {
-    if let Some(name) = zone
-        && TimeZone::get(name).is_err()
-    {
-        let unknown = SettingsError::TimeZone(name.to_owned());
-        return Err(LibraryError::BadSetting(unknown));
-    }
-    Ok(())
-}
-
 /// Changes the household's settings.
 ///
 /// # Errors
@@ -62,8 +51,11 @@ pub async fn change_settings(library: &Library, mut change: SettingsChange) -> R
         *backup = choice::normal_address(backup)?;
     }
     let mut change = change.checked()?;
-    if let Some(zone) = &change.time_zone {
-        check_time_zone(library, zone.as_deref()).await?;
+    if let Some(Some(zone)) = &change.time_zone
+        && TimeZone::get(zone).is_err()
+    {
+        let unknown = SettingsError::TimeZone(zone.clone());
+        return Err(LibraryError::BadSetting(unknown));
     }
     let status = library.core().node().status();
     let other = change

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use kinfolio_access::{password, secrets, webhooks};
 use kinfolio_core::Core;
 use kinfolio_core::error::{Code, FeatureError, Result, node_error};
-use kinfolio_core::household::{peers, standing};
+use kinfolio_core::household::standing;
 use kinfolio_core::writing::submit::CommitState;
 use kinfolio_environment::random;
 use kinfolio_node::{Change, DeviceId, RecoveryKey, Status};

@@ -3,13 +3,13 @@
 //! redb's trees are generic, and would be compiled again for each type of key and value. So redb and [`layers`] see
 //! only bytes, and the generic code here does nothing but encode and decode.
 
+mod any_table;
 mod buffer;
 mod disk;
 mod header;
 mod key;
 mod layers;
 mod overlay;
-mod portable;
 mod raw;
 
 use std::cell::RefCell;
@@ -19,6 +19,7 @@ use std::sync::Arc;
 
 use redb::{ReadTransaction, TableError, Value, WriteTransaction};
 
+pub(super) use any_table::AnyTable;
 use buffer::Buffered;
 pub(super) use buffer::Buffers;
 pub(super) use disk::Disk;
@@ -29,7 +30,6 @@ use layers::Layered;
 pub(super) use layers::{LayerNames, drop_pending};
 pub(super) use overlay::Overlay;
 use overlay::{Overlaid, Writable};
-pub(super) use portable::AnyTable;
 use raw::{Bounds, Bytes, RawTable, Result};
 
 /// A table's name, with the types of its keys and values. [`table!`] makes one.

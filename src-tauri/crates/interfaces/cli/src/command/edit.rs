@@ -3,7 +3,6 @@
 use clap::Args;
 use kinfolio_api_types::State;
 use kinfolio_api_types::change::{ChangeBody, EditsBody, EditsDone};
-use kinfolio_api_types::ledger::LedgerStatus;
 
 use super::chosen::{NameMatch, PhotoSelection, chosen};
 use super::search::{did_you_mean, with_query};

@@ -6,10 +6,7 @@ use kinfolio_chain::wire::Writer;
 use proptest::prelude::*;
 
 use super::{batch, block, every_message};
-use crate::{
-    DecodeError, EncodeError, Hello, MESSAGE_BYTES_MAX, Mismatch, PeerMessage, Protocol,
-    RefusalCode,
-};
+use crate::{DecodeError, EncodeError, MESSAGE_BYTES_MAX, Mismatch, PeerMessage, RefusalCode};
 
 #[test]
 fn every_message_round_trips() {

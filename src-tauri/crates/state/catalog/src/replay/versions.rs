@@ -12,7 +12,6 @@ use kinfolio_metadata::{Contents, Frame, PictureEdit, Reframing};
 
 use super::{EditOrigin, Replay};
 use crate::CatalogError;
-use crate::pending_rights::Rights;
 use crate::row::{HistoryKind, HistoryRow, PhotoRow};
 use crate::state::EditPosition;
 use crate::versions::change_in;

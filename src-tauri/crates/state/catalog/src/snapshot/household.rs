@@ -11,7 +11,6 @@ use kinfolio_edits::payload::BackupFolder;
 use kinfolio_edits::settings::{SettingConflict, Settings, TokenHash};
 
 use crate::household::{read_albums, read_members, read_or_default, read_settings, read_writers};
-use crate::storage::ReadableTable;
 use crate::{CatalogError, MemberVersions, PausedAccess, Snapshot, Standings, tables};
 
 /// Methods fail only if the file cannot be read.

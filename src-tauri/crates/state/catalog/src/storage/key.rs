@@ -17,18 +17,16 @@ const INLINE_BYTES: usize = 96;
 
 const INTACT: &str = "a stored key matches the types of its table";
 
-/// The key of a table, or a part of one. Its [`Value`] is its [portable form](super::portable).
+/// The key of a table, or a part of one.
 pub(crate) trait Key: Value + 'static {
     /// The key as it is read. It differs in its texts, which cannot be borrowed if they have escapes.
-    type Decoded<'a>;
+    type Decoded<'a>: std::fmt::Debug;
 
     /// Appends the key.
     fn encode(key: &Self::SelfType<'_>, bytes: &mut KeyBytes);
 
     /// Takes the key from the front of `bytes`. Like redb, it trusts the file and panics on other bytes.
     fn decode<'a>(bytes: &mut &'a [u8]) -> Self::Decoded<'a>;
-
-    fn borrowed<'a>(key: &'a Self::Decoded<'_>) -> Self::SelfType<'a>;
 
     fn encoded(key: &Self::SelfType<'_>) -> KeyBytes {
         let mut bytes = KeyBytes::Inline([0; INLINE_BYTES], 0);
@@ -87,10 +85,6 @@ macro_rules! number_keys {
             fn decode<'a>(bytes: &mut &'a [u8]) -> Self::Decoded<'a> {
                 Self::from_be_bytes(*take(bytes)) ^ Self::MIN
             }
-
-            fn borrowed<'a>(key: &'a Self::Decoded<'_>) -> Self::SelfType<'a> {
-                *key
-            }
         }
     )*};
 }
@@ -107,10 +101,6 @@ impl Key for bool {
     fn decode<'a>(bytes: &mut &'a [u8]) -> Self::Decoded<'a> {
         u8::decode(bytes) != 0
     }
-
-    fn borrowed<'a>(key: &'a Self::Decoded<'_>) -> Self::SelfType<'a> {
-        *key
-    }
 }
 
 impl<const N: usize> Key for &'static [u8; N] {
@@ -122,10 +112,6 @@ impl<const N: usize> Key for &'static [u8; N] {
 
     fn decode<'a>(bytes: &mut &'a [u8]) -> Self::Decoded<'a> {
         take(bytes)
-    }
-
-    fn borrowed<'a>(key: &'a Self::Decoded<'_>) -> Self::SelfType<'a> {
-        key
     }
 }
 
@@ -139,10 +125,6 @@ impl Key for &'static [u8] {
 
     fn decode<'a>(bytes: &mut &'a [u8]) -> Self::Decoded<'a> {
         std::mem::take(bytes)
-    }
-
-    fn borrowed<'a>(key: &'a Self::Decoded<'_>) -> Self::SelfType<'a> {
-        key
     }
 }
 
@@ -178,10 +160,6 @@ impl Key for &'static str {
         }
         Cow::Owned(String::from_utf8(plain).expect(INTACT))
     }
-
-    fn borrowed<'a>(key: &'a Self::Decoded<'_>) -> Self::SelfType<'a> {
-        key
-    }
 }
 
 macro_rules! tuple_key {
@@ -195,10 +173,6 @@ macro_rules! tuple_key {
 
             fn decode<'a>(bytes: &mut &'a [u8]) -> Self::Decoded<'a> {
                 ($($part::decode(bytes)),*)
-            }
-
-            fn borrowed<'a>(key: &'a Self::Decoded<'_>) -> Self::SelfType<'a> {
-                ($($part::borrowed(&key.$index)),*)
             }
         }
     };
@@ -214,15 +188,15 @@ mod tests {
 
     /// Checks that the keys are read back, and sort as in a typed table of redb.
     fn check<K: Key + redb::Key>(keys: &[K::SelfType<'_>]) {
-        let portable = |key: &K::SelfType<'_>| K::as_bytes(key).as_ref().to_vec();
+        let of_redb = |key: &K::SelfType<'_>| K::as_bytes(key).as_ref().to_vec();
         for key in keys {
             let bytes = K::encoded(key);
             let mut rest = &*bytes;
             let decoded = K::decode(&mut rest);
-            assert_eq!(portable(&K::borrowed(&decoded)), portable(key), "{key:?}");
+            assert_eq!(format!("{decoded:?}"), format!("{key:?}"));
             assert!(rest.is_empty(), "{key:?}");
             for other in keys {
-                let expected = K::compare(&portable(key), &portable(other));
+                let expected = K::compare(&of_redb(key), &of_redb(other));
                 assert_eq!(
                     bytes[..].cmp(&K::encoded(other)),
                     expected,

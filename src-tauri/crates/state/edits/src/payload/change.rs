@@ -9,9 +9,7 @@ use crate::field::{self, FieldError};
 use crate::guess::{Answer, Guess};
 use crate::label::{LabelError, LabelFault, LabelKind};
 use crate::people::MARKS_MAX;
-use kinfolio_metadata::{
-    Adjustments, AdjustmentsError, Colours, FaceMark, Position, Reframing, WallTime,
-};
+use kinfolio_metadata::{Adjustments, AdjustmentsError, FaceMark, Position, Reframing, WallTime};
 
 /// A change of photos; `None` or empty fields keep the current value.
 #[derive(Clone, Debug, Default, PartialEq)]

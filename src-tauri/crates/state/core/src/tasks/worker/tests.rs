@@ -32,7 +32,7 @@ async fn backoff_grows_after_errors_and_a_change_interrupts_only_other_pauses() 
     let device = "Here".to_owned();
     found(folder.path(), &Founding { household, device }).unwrap();
     let core = Core::open(folder.path()).await.unwrap();
-    let failed = || Err(LibraryError::OutdatedDevices);
+    let failed = || Err(LibraryError::CatchingUp);
     let script = vec![
         failed(),
         failed(),

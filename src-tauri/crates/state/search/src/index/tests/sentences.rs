@@ -1,6 +1,6 @@
 //! Tests of searches that are sentences.
 
-use kinfolio_catalog::{FileHash, Guess, GuessSource, Kind, LibraryEdit, PhotoAdded, PhotoChange};
+use kinfolio_catalog::{FileHash, Guess, GuessSource, Kind, PhotoAdded, PhotoChange};
 
 use super::library::{Library, at, photo, tags};
 use crate::query::{Asked, Meaning, Query, Sort};
