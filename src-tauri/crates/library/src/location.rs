@@ -8,7 +8,8 @@ use std::path::{Path, PathBuf};
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::layout::Layout;
 use kinfolio_core::lifecycle::location;
-pub use kinfolio_core::lifecycle::location::*;
+pub use kinfolio_core::lifecycle::location::{LocationError, intended, root};
+use kinfolio_core::projection::rebuilding::Progress;
 
 use crate::migrations;
 

@@ -1,8 +1,8 @@
 //! Brings a library that an earlier version has stored into today's form. No other code reads an earlier form of the
 //! files in a library's folder. Only the ledger and the backup are read in all their forms, because they never change.
 //!
-//! [`MIGRATIONS`] is the list of steps, and `migrations.json` says how many of them a library has had. A library without
-//! that file has had none. So a new, joined or restored library runs them all at its first start, and most find
+//! [`MIGRATIONS`] is the list of steps, and `migrations.json` says how many of them a library has had. A library
+//! without that file has had none. So a new, joined or restored library runs them all at its first start, and most find
 //! nothing to do. Those that repair the ledger's content do find work in a library from an old backup.
 //!
 //! Each step must be safe to repeat, because a process can be killed before the step is noted as finished, and because
@@ -146,8 +146,8 @@ impl Migrating {
         Ok(Self(progress))
     }
 
-    /// The reports that the ledger may still lack. They have to count from the first moment: otherwise this device would
-    /// delete the originals that a thief has purged, in the time until it may write the report of the theft.
+    /// The reports that the ledger may still lack. They have to count from the first moment: otherwise this device
+    /// would delete the originals that a thief has purged, in the time until it may write the report of the theft.
     pub(crate) fn unrecorded_reports(&self, layout: &Layout) -> Result<Vec<Report>> {
         if self.0.unfinished.is_empty() {
             return Ok(Vec::new());

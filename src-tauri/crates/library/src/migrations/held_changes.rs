@@ -1,5 +1,5 @@
-//! Moves into the ledger the changes that version 0.4 has kept in the file `held-changes`. They are the parts of adopted
-//! batches that wait for a person, such as the unhiding of a photo, and they keep waiting.
+//! Moves into the ledger the changes that version 0.4 has kept in the file `held-changes`. They are the parts of
+//! adopted batches that wait for a person, such as the unhiding of a photo, and they keep waiting.
 
 use bytes::Bytes;
 use kinfolio_catalog::LibraryEdit;

@@ -5,8 +5,8 @@
 //! Version 0.5 began each record in the same way, and added the rest behind that. One log can have both kinds, if
 //! somebody went back to an earlier version.
 //!
-//! The new list has another name. An earlier version reads its list before it refuses the ledger, and would take records
-//! that it does not know for damage.
+//! The new list has another name. An earlier version reads its list before it refuses the ledger, and would take
+//! records that it does not know for damage.
 //!
 //! Nothing here looks at the folders, because a network share that hangs would keep the library from opening.
 

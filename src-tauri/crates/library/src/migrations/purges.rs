@@ -1,7 +1,7 @@
 //! Cancels the purges that versions 0.3 to 0.5 have postponed in `purges.json`, and tells people about that.
 //!
-//! Such a purge waited for a device with an older version, perhaps for months. Carrying it out now would delete originals
-//! for good at a moment at which nobody has asked for that. So the photos stay in the trash.
+//! Such a purge waited for a device with an older version, perhaps for months. Carrying it out now would delete
+//! originals for good at a moment at which nobody has asked for that. So the photos stay in the trash.
 
 use std::collections::{BTreeMap, BTreeSet};
 

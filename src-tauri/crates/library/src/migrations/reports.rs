@@ -1,5 +1,5 @@
-//! Moves into the ledger the thefts that version 0.4 has noted in `stolen.json`, and the removals of devices that it has
-//! noted in `backup-ledgers.json`.
+//! Moves into the ledger the thefts that version 0.4 has noted in `stolen.json`, and the removals of devices that it
+//! has noted in `backup-ledgers.json`.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use kinfolio_catalog::Scope;
+use kinfolio_catalog::settings::Scope;
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;

@@ -21,7 +21,7 @@ pub(super) fn convert_seen_files(layout: &Layout) -> Result<()> {
         // A crash can have left a part of a fingerprint at the end.
         let (fingerprints, _) = bytes.as_chunks::<16>();
         let mut log = AppendLog::open(path.with_extension("log"), |_| {}, || Ok(()))?;
-        log.append(fingerprints.chunks(1024).map(<[_]>::as_flattened))?;
+        log.append(fingerprints.chunks(1024).map(<[[u8; 16]]>::as_flattened))?;
         files::remove_file(&path).doing("remove", &path)?;
     }
     Ok(())

@@ -71,8 +71,6 @@ pub(super) struct Removal {
     pub(super) siblings: Vec<FileHash>,
     /// Whether more than one source has brought it.
     pub(super) is_delivered_again: bool,
-    /// The last work on its photo while it was in the trash. Not all work is in a history.
-    pub(super) work_in_trash: Option<Stamp>,
     /// Set while it is purged.
     pub(super) purge: Option<Purge>,
 }
@@ -180,7 +178,6 @@ impl PhotoRow {
         self.clues = from.clues.clone();
         self.removal.siblings = std::mem::take(&mut from.removal.siblings);
         self.removal.is_delivered_again = from.removal.is_delivered_again;
-        self.removal.work_in_trash = from.removal.work_in_trash;
     }
 
     /// Makes it a photo of its own again, after it was a version of another one.

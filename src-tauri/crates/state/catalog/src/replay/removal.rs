@@ -166,9 +166,6 @@ impl Replay<'_> {
         }
         let current = self.state.current(id)?;
         let file = self.row_mut(&current)?;
-        if file.annotations.trashed() {
-            file.removal.work_in_trash = Some(author.stamp);
-        }
         let returns = author.level >= FeatureLevel::WHOLE_PHOTOS && file.annotations.keep(author);
         if returns {
             file.changed = author.stamp.height;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use kinfolio_chain::{DeviceId, EditId, Height};
+use kinfolio_chain::{DeviceId, Height};
 use kinfolio_edits::ids::FileHash;
 
 use crate::household::read_or_default;
@@ -34,26 +34,10 @@ impl Snapshot {
         Ok(unheard.map(DeviceId).collect())
     }
 
-    /// The last edit that worked on a photo while this file was in the trash.
-    pub fn work_in_trash(&self, id: &FileHash) -> Result<Option<EditId>, CatalogError> {
-        Ok(self
-            .row_as_shown(id)?
-            .and_then(|row| row.removal.work_in_trash)
-            .map(|stamp| stamp.edit()))
-    }
-
     /// Whether it is recorded that more than one source has brought a file.
     pub fn is_delivered_again(&self, id: &FileHash) -> Result<bool, CatalogError> {
         Ok(self
             .row_as_shown(id)?
             .is_some_and(|row| row.removal.is_delivered_again))
-    }
-
-    /// The other files of a photo from which one was moved to the trash, wherever they are now.
-    pub fn siblings(&self, id: &FileHash) -> Result<Vec<FileHash>, CatalogError> {
-        Ok(self
-            .row_as_shown(id)?
-            .map(|row| row.removal.siblings)
-            .unwrap_or_default())
     }
 }

@@ -10,7 +10,7 @@ use proptest::{prop_assert_eq, proptest};
 use super::chain::{Chain, tagged};
 use super::id;
 use super::random::{Step, steps};
-use crate::{Catalog, tables};
+use crate::Catalog;
 
 const OLD: FeatureLevel = FeatureLevel::FIRST;
 const NEW: FeatureLevel = FeatureLevel::LABELS_FOLLOW_RENAMES;
