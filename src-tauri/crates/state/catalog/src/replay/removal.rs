@@ -165,9 +165,6 @@ impl Replay<'_> {
         }
         let current = self.state.current(id)?;
         let file = self.row_mut(&current)?;
-        if file.annotations.trashed() {
-            file.removal.work_in_trash = Some(author.stamp);
-        }
         let returns = author.rules.work_keeps_whole_photos && file.annotations.keep(author);
         if returns {
             file.changed = author.stamp.height;
