@@ -7,7 +7,6 @@ from pathlib import Path
 from typing import NamedTuple
 
 from bench.parts.rebuild import LARGER
-from bench.support.released import VERSION_0_3, VERSION_0_4
 from bench.support.results import Json, document, table, three_digits, verdict
 from bench.support.rounds import with_range
 
@@ -50,9 +49,8 @@ def transferred(part: Json, work: str, files: int = 334) -> Figure:
     return of_rounds(next(case for case in part["cases"] if (case["work"], case["files"]) == (work, files))["ratio"])
 
 
-def of_program(program: str, name: str) -> Callable[[Json], Figure | None]:
-    """The last release is measured only where it is at hand."""
-    return lambda part: of_rounds(part["programs"][program][name]) if program in part["programs"] else None
+def of_program(program: str, name: str) -> Callable[[Json], Figure]:
+    return lambda part: of_rounds(part["programs"][program][name])
 
 
 def longest_pause(part: Json) -> Figure:
@@ -82,7 +80,7 @@ def first_offline(part: Json) -> Figure:
 
 
 # The first column in the documentation, the part that measures it, and where its figure is in that part's result.
-GOALS: list[tuple[str, str, Callable[[Json], Figure | None]]] = [
+GOALS: list[tuple[str, str, Callable[[Json], Figure]]] = [
     ("ledger with 256 clients, × etcd", "ledger", lambda part: writes(part, 256)),
     ("ledger with 1 client, × etcd", "ledger", lambda part: writes(part, 1)),
     ("import, × sharp", "import", lambda part: imported(part, "sharp")),
@@ -94,19 +92,25 @@ GOALS: list[tuple[str, str, Callable[[Json], Figure | None]]] = [
     ("1 GB into an encrypted folder and read back, × restic", "transfers", lambda part: transferred(part, "backup")),
     ("2,000 small files into that folder, × restic", "transfers", lambda part: transferred(part, "backup", 2000)),
     ("search during import, sync and backup, p95 ms", "household", lambda part: Figure(part[-1]["search p95 ms"])),
-    ("one tag on 100,000 photos until it is found, × version 0.3", "tagging", of_program(VERSION_0_3, "tag_speedup")),
-    ("its undo, × version 0.3", "tagging", of_program(VERSION_0_3, "undo_speedup")),
+    ("one tag on 100,000 photos until it is found, × SQLite", "tagging", of_program("SQLite", "tag_speedup")),
+    ("its undo, × SQLite", "tagging", of_program("SQLite", "undo_speedup")),
     ("growth of the catalogue by both, %", "tagging", of_program("kinfolio", "growth_percent")),
-    ("one tag on a million photos until it shows, s", "crowd", of_program("kinfolio", "tag_shown_s")),
+    ("one tag on a million photos until it shows, s", "crowd", lambda part: of_rounds(part["tag_shown_s"])),
     ("longest pause when one of three nodes is killed, ms", "ledger", longest_pause),
-    ("rebuilding from 100,000 records, × version 0.3", "rebuild", of_program(VERSION_0_3, "speedup")),
-    ("rebuilding from a million, share of that rate", "rebuild", of_program(LARGER, "share")),
+    ("rebuilding from a million, share of the rate with 100,000", "rebuild", of_program(LARGER, "share")),
     ("rebuilding from a million, records/s", "rebuild", of_program(LARGER, "records_per_s")),
     ("slowest kind of search in a million photos, p99 ms", "search", slowest_search),
     ("a search for trips or home in them, p99 ms", "search", lambda part: slowest_search(part, "trips and home")),
-    ("slowest search while the index is behind a million changes, s", "crowd", of_program("kinfolio", "search_s")),
-    ("faces and descriptions after an import, × version 0.4", "recognition", of_program(VERSION_0_4, "speedup")),
-    ("the same, × ONNX Runtime alone", "recognition", of_program("ONNX Runtime alone", "speedup_of_larger")),
+    (
+        "slowest search while the index is behind a million changes, s",
+        "crowd",
+        lambda part: of_rounds(part["search_s"]),
+    ),
+    (
+        "faces and descriptions, × ONNX Runtime alone",
+        "recognition",
+        of_program("ONNX Runtime alone", "speedup_of_larger"),
+    ),
     ("memory of `reindex`, 100,000 ÷ 10,000 photos", "reindex", memory_growth),
     ("window with 100,000 photos until the first thumbnail, s", "window", lambda part: Figure(part["script_s"])),
     ("one of three idle devices, % of a core", "idle", lambda part: idle(part, "cpu_percent")),
@@ -119,7 +123,7 @@ GOALS: list[tuple[str, str, Callable[[Json], Figure | None]]] = [
     ("phone with 20,000 photos and no PC until the first thumbnail, s", "offline", first_offline),
     ("its storage, share of the chosen size", "offline", lambda part: ratio(part["used_mb"], part["chosen_mb"], "MB")),
     ("its contact without changes, kB", "offline", lambda part: Figure(part["contact_kb"])),
-    ("first build, share of the processor time of version 0.4", "building", of_program(VERSION_0_4, "share")),
+    ("first build, processor minutes", "building", lambda part: of_rounds(part["processor_minutes"])),
 ]
 
 

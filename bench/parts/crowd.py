@@ -1,7 +1,7 @@
 """A library whose photos are all from one month: its pages, and one tag on all of them, which is then undone.
 
-Meanwhile a second client browses, searches and reads the progress. Version 0.4 takes turns with this one, each with a
-library of its own. Each round adds to the history of that library, and the next start compacts its catalogue.
+Meanwhile a second client browses, searches and reads the progress. Each round adds to the history of the library, and
+the next start compacts its catalogue.
 """
 
 import random
@@ -10,15 +10,13 @@ from collections.abc import Callable
 from contextlib import ExitStack
 from dataclasses import dataclass
 from functools import partial
-from pathlib import Path
 
-from bench.support import folders, released, system
+from bench.support import folders, system
 from bench.support.client import Client
 from bench.support.device import CROWDED_MONTH, Device, Server, generate_indexed_library
-from bench.support.released import VERSION_0_4
 from bench.support.results import Json, Result, Row, document, table
 from bench.support.rounds import alternate, spread, with_range
-from bench.support.settings import KINFOLIO, amount
+from bench.support.settings import amount
 from bench.support.timing import milliseconds, sampling, seconds
 
 PAGE = 500
@@ -39,20 +37,11 @@ TITLES = {
 
 def measure(stack: ExitStack) -> Result:
     records = amount("RECORDS", 1_000_000)
-    programs = {"kinfolio": KINFOLIO}
-    if program := released.program(VERSION_0_4):
-        programs[VERSION_0_4] = program
-    devices = {name: crowded_device(stack, program, records) for name, program in programs.items()}
-    runs = alternate({name: partial(tag_and_undo, device, records) for name, device in devices.items()})
-    summaries = {name: {key: spread(run[key] for run in some) for key in TITLES} for name, some in runs.items()}
-    figures = {"photos": records, "programs": summaries}
-    return Result(figures, markdown(figures))
-
-
-def crowded_device(stack: ExitStack, program: Path, records: int) -> Device:
     work = folders.temporary(stack)
     generate_indexed_library(work, records, crowd=records)
-    return Device(work, program=program)
+    runs = alternate({"kinfolio": partial(tag_and_undo, Device(work), records)})["kinfolio"]
+    figures = {"photos": records} | {key: spread(run[key] for run in runs) for key in TITLES}
+    return Result(figures, markdown(figures))
 
 
 @dataclass
@@ -70,7 +59,6 @@ def tag_and_undo(device: Device, photos: int) -> Row:
         began = time.monotonic()
         server = Server(stack, device)
         figures = {"start_s": time.monotonic() - began}
-        # An older version may have to build an index of its own format first.
         server.wait_until_found({"": photos})
         rows = server.api.get("timeline", group="true")["total"]
 
@@ -106,6 +94,5 @@ def sample(server: Server, client: Client, rows: int) -> Sample:
 
 
 def markdown(figures: Json) -> str:
-    programs = figures["programs"]
-    rows = [[title, *(with_range(program[key]) for program in programs.values())] for key, title in TITLES.items()]
-    return document(f"# {figures['photos']} photos in one month", table(["", *programs], rows))
+    rows = [[title, with_range(figures[key])] for key, title in TITLES.items()]
+    return document(f"# {figures['photos']} photos in one month", table(["", "kinfolio"], rows))

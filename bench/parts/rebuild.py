@@ -1,20 +1,18 @@
-"""A start without catalogue and index until the first search is answered, beside the last release.
+"""A start without catalogue and index until the first search is answered.
 
-This version also rebuilds a library of ten times the size in each round.
+Each round also rebuilds a library of ten times the size.
 """
 
 import time
-from collections.abc import Callable
 from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
 
-from bench.support import folders, released, system
+from bench.support import folders, system
 from bench.support.device import Device, Server, generate_indexed_library
-from bench.support.released import VERSION_0_3
 from bench.support.results import Json, Result, Row, document, expect, keyed_table
 from bench.support.rounds import alternate, speedup, spread, with_range
-from bench.support.settings import KINFOLIO, amount
+from bench.support.settings import amount
 
 LARGER = "kinfolio, ten times as many"
 
@@ -25,24 +23,19 @@ def measure(stack: ExitStack) -> Result:
     large = folders.temporary(stack)
     generate_indexed_library(small, records)
     generate_indexed_library(large, 10 * records)
-    programs: dict[str, Callable[[], Row]] = {"kinfolio": partial(rebuild, small, KINFOLIO, records)}
-    if program := released.program(VERSION_0_3):
-        programs[VERSION_0_3] = partial(rebuild, small, program, records)
-    programs[LARGER] = partial(rebuild, large, KINFOLIO, 10 * records)
-    runs = alternate(programs)
+    runs = alternate({"kinfolio": partial(rebuild, small, records), LARGER: partial(rebuild, large, 10 * records)})
     own = [1 / run["records_per_s"] for run in runs["kinfolio"]]
     summaries = {
         name: {key: spread(run[key] for run in some) for key in some[0]}
         | {"share": speedup([1 / run["records_per_s"] for run in some], own)}
-        | {"speedup": speedup(own, [1 / run["records_per_s"] for run in some])}
         for name, some in runs.items()
     }
     figures = {"records": records, "programs": summaries}
     return Result(figures, markdown(figures))
 
 
-def rebuild(work: Path, program: Path, records: int) -> Row:
-    device = Device(work, program=program)
+def rebuild(work: Path, records: int) -> Row:
+    device = Device(work)
     device.delete_catalogue_and_index()
     with ExitStack() as stack:
         memory = system.MemoryWatch(stack)
@@ -68,7 +61,5 @@ def markdown(figures: Json) -> str:
         }
         for name, program in programs.items()
     ]
-    ratios = [f"With ten times as many, the rate is {with_range(programs[LARGER]['share'])} times as high."]
-    if VERSION_0_3 in programs:
-        ratios.append(f"Kinfolio is {with_range(programs[VERSION_0_3]['speedup'])} × {VERSION_0_3}.")
-    return document(f"# Rebuilding from {figures['records']} records", keyed_table(rows), " ".join(ratios))
+    share = f"With ten times as many, the rate is {with_range(programs[LARGER]['share'])} times as high."
+    return document(f"# Rebuilding from {figures['records']} records", keyed_table(rows), share)

@@ -1,8 +1,8 @@
 """The time from the end of an import until faces and descriptions are searchable.
 
-The peers are version 0.4, and ONNX Runtime alone with the same graphs. ONNX Runtime gets ready tensors, has no start,
-and skips the two models that look at each face that was found. It runs once with a session for each core and once with
-all cores in one session, and the faster way counts.
+The peer is ONNX Runtime alone with the same graphs. It gets ready tensors, has no start, and skips the two models that
+look at each face that was found. It runs once with a session for each core and once with all cores in one session, and
+the faster way counts.
 """
 
 import time
@@ -17,12 +17,11 @@ import onnxruntime
 from PIL import Image, ImageOps
 
 from bench.parts import descriptions
-from bench.support import folders, released, system
+from bench.support import folders, system
 from bench.support.device import Device
-from bench.support.released import VERSION_0_4
 from bench.support.results import Json, Result, Row, document, expect, keyed_table
 from bench.support.rounds import alternate, speedup, spread, with_range
-from bench.support.settings import CACHE, KINFOLIO, PROGRAMS, TOOLS, amount
+from bench.support.settings import CACHE, PROGRAMS, TOOLS, amount
 from bench.support.timing import milliseconds, quantile_low, wait_for
 
 OWN = "kinfolio"
@@ -44,11 +43,11 @@ def measure(stack: ExitStack) -> Result:
     descriptions.collect(descriptions.labels("test")[0], [TOOLS / "bench-pictures"], work / "pictures")
     small, large = (write_photos(work, photos) for photos in (count, 10 * count))
     system.run(PROGRAMS / "vision_bench", "graphs", work, CACHE / "test-models", WEIGHTS.parent)
-    programs: dict[str, Callable[[], Row]] = {OWN: partial(kinfolio, small, KINFOLIO)}
-    if program := released.program(VERSION_0_4):
-        programs[VERSION_0_4] = partial(kinfolio, small, program)
-    programs[RUNTIME] = partial(runtime_alone, work, count)
-    programs[LARGER] = partial(kinfolio, large, KINFOLIO, measures_requests=True)
+    programs: dict[str, Callable[[], Row]] = {
+        OWN: partial(kinfolio, small),
+        RUNTIME: partial(runtime_alone, work, count),
+        LARGER: partial(kinfolio, large, measures_requests=True),
+    }
     runs = alternate(programs)
     figures = {"photos": count, "programs": {name: summary(runs, name) for name in runs}}
     return Result(figures, markdown(figures))
@@ -67,10 +66,10 @@ def write_photos(work: Path, count: int) -> Path:
     return folder
 
 
-def kinfolio(photos: Path, program: Path, *, measures_requests: bool = False) -> Row:
+def kinfolio(photos: Path, *, measures_requests: bool = False) -> Row:
     count = len(list(photos.iterdir()))
     with ExitStack() as stack:
-        device = Device(folders.temporary(stack), inherits_models=False, program=program)
+        device = Device(folders.temporary(stack), inherits_models=False)
         device.init()
         server = descriptions.ServerWithModels(stack, device)
 

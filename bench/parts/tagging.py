@@ -1,21 +1,19 @@
-"""One tag on all photos until a search finds it, and its undo, beside the last release and beside SQLite with FTS5.
+"""One tag on all photos until a search finds it, and its undo, beside SQLite with FTS5.
 
 Each round begins with the same library. SQLite keeps no history, and is told which rows to write.
 """
 
 import shutil
 import time
-from collections.abc import Callable
 from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
 
-from bench.support import folders, released, sqlite_search, system
+from bench.support import folders, sqlite_search, system
 from bench.support.device import Device, Server, generate_indexed_library
-from bench.support.released import VERSION_0_3
 from bench.support.results import Json, Result, Row, document, expect, keyed_table
 from bench.support.rounds import alternate, speedup, spread, with_range
-from bench.support.settings import KINFOLIO, amount
+from bench.support.settings import amount
 
 TAG = "everything"
 
@@ -25,24 +23,16 @@ def measure(stack: ExitStack) -> Result:
     work = folders.temporary(stack)
     generate_indexed_library(work / "device", records, crowd=records)
     sqlite_search.create(work / "untouched.db", work / "device/records.jsonl")
-    programs: dict[str, Callable[[], Row]] = {"kinfolio": partial(kinfolio, work, KINFOLIO, records)}
-    if program := released.program(VERSION_0_3):
-        programs[VERSION_0_3] = partial(kinfolio, work, program, records)
-    programs["SQLite"] = partial(sqlite, work)
-    runs = alternate(programs)
+    runs = alternate({"kinfolio": partial(kinfolio, work, records), "SQLite": partial(sqlite, work)})
     figures = {"photos": records, "programs": {name: summary(runs["kinfolio"], some) for name, some in runs.items()}}
     return Result(figures, markdown(figures))
 
 
-def kinfolio(work: Path, program: Path, records: int) -> Row:
+def kinfolio(work: Path, records: int) -> Row:
     folders.remove(work / "device")
     # A copy of a library may have no vote, and its edits would stay pending.
     generate_indexed_library(work / "device", records, crowd=records)
-    device = Device(work / "device", program=program)
-    if program != KINFOLIO:
-        # Each version has its own formats.
-        device.delete_catalogue_and_index()
-        device.run("search", "--limit", "1")
+    device = Device(work / "device")
     with ExitStack() as stack:
         server = Server(stack, device)
         expect("photos", server.count(""), records)

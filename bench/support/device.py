@@ -24,11 +24,9 @@ POLL_S = 0.1
 class Device:
     """`library` is absolute or inside `work`. What a library notes outside its own folder stays in `work`."""
 
-    def __init__(
-        self, work: Path, library: str | Path = "library", *, inherits_models: bool = True, program: Path = KINFOLIO
-    ) -> None:
+    def __init__(self, work: Path, library: str | Path = "library", *, inherits_models: bool = True) -> None:
         self.library = work / library
-        self.command = [program, "--data", self.library]
+        self.command = [KINFOLIO, "--data", self.library]
         self.env = os.environ | {"XDG_STATE_HOME": str(work / "state")}
         if not inherits_models:
             self.env.pop("KINFOLIO_MODELS", None)
