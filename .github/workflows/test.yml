@@ -1,4 +1,4 @@
-# Runs all checks and tests. Those that need mounts, network namespaces or the released programs are listed as skipped.
+# Runs all checks and tests. Those that need mounts or network namespaces are listed as skipped.
 name: Test
 
 on:

@@ -71,7 +71,7 @@ impl Client {
         }
     }
 
-    /// The same client, which also sees hidden photos. A released version has no key for them, and needs none.
+    /// The same client, which also sees hidden photos.
     /// In a restored library, it first chooses to go without a password, as a person would have to.
     #[must_use]
     pub fn with_hidden(self) -> Self {

@@ -175,23 +175,6 @@ impl Household {
         device
     }
 
-    /// Stops the device's node and starts it again with `program`, on the same library and ports.
-    ///
-    /// # Panics
-    /// It does not end cleanly.
-    #[must_use]
-    pub fn updated(&mut self, node: Node, program: &Program) -> Node {
-        let api = node.address.clone();
-        assert!(node.terminate().success());
-        self.install(program);
-        self.serve_api(&api)
-    }
-
-    /// Runs `program` from now on; a node that runs stays as it is.
-    pub fn install(&mut self, program: &Program) {
-        self.program = program.clone();
-    }
-
     /// Whether Wine runs its program. Then tests cannot reach its socket.
     #[must_use]
     pub fn is_in_wine(&self) -> bool {
@@ -335,8 +318,8 @@ pub fn eventually<T>(what: &str, look: impl FnMut() -> Option<T>) -> T {
     crate::poll(TIMEOUT, look).unwrap_or_else(|| panic!("waited in vain: {what}"))
 }
 
-/// What `look` sees when the devices have finished, for code that stories share with tests of released programs and of
-/// Wine. Those cannot say when they have finished, so they are asked again and again.
+/// What `look` sees when the devices have finished, for code that stories share with tests under Wine. A program there
+/// cannot say when it has finished, so it is asked again and again.
 ///
 /// # Panics
 /// It sees nothing.

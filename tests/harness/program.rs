@@ -1,13 +1,11 @@
-//! The `kinfolio` programs that devices of a test run: the one built from this source, and released
-//! ones.
+//! The `kinfolio` programs that devices of a test run: the one built from this source, for Linux or for Windows.
 
-use std::fs::{self, File};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::{Command, Stdio};
-use std::sync::{Mutex, OnceLock};
+use std::sync::OnceLock;
 
+use crate::house;
 use crate::library::state;
-use crate::{house, skip};
 
 /// The name of the program in a story. There is no such file, so a story cannot start a real one by mistake.
 pub(crate) const IN_PROCESS: &str = "/kinfolio runs in the process of this test";
@@ -44,31 +42,6 @@ impl Program {
         }
         static BUILT: OnceLock<PathBuf> = OnceLock::new();
         Self(BUILT.get_or_init(built).clone())
-    }
-
-    /// As released with `commit`. The released programs are too large for this repository: nothing,
-    /// where `../shared/released` is missing or this machine cannot run them.
-    ///
-    /// # Panics
-    /// The program is there, and cannot be unpacked.
-    #[must_use]
-    pub fn released(commit: &str) -> Option<Self> {
-        assert!(!house::is_story(), "a released program needs a system test");
-        let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent()?;
-        let packed = root
-            .parent()?
-            .join("shared/released")
-            .join(commit)
-            .join("kinfolio.xz");
-        if !packed.exists() {
-            return skip::none(&format!("{} is missing", packed.display()));
-        }
-        let program = Self(unpacked(&packed, commit));
-        let runs = program.command().arg("--version").output();
-        if !runs.is_ok_and(|output| output.status.success()) {
-            return skip::none(&format!("{} does not run here", program.0.display()));
-        }
-        Some(program)
     }
 
     /// The program, with nothing of this environment that would change what it does.
@@ -124,40 +97,4 @@ fn built() -> PathBuf {
         );
     }
     built
-}
-
-/// The program in `packed`, unpacked once into the build folder.
-fn unpacked(packed: &Path, commit: &str) -> PathBuf {
-    static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
-    let _turn = ONE_AT_A_TIME.lock();
-    let folder = build_folder().join("released");
-    let program = folder.join(format!("kinfolio-{commit}"));
-    if program.exists() {
-        return program;
-    }
-    fs::create_dir_all(&folder).expect("the build folder can be written");
-    // Another test program may do the same now.
-    let part = folder.join(format!("{commit}.{}", std::process::id()));
-    let python = "import lzma, shutil, sys; \
-                  shutil.copyfileobj(lzma.open(sys.argv[1]), sys.stdout.buffer)";
-    let tools: [(&str, &[&str]); 2] = [("xz", &["-dc"]), ("python3", &["-c", python])];
-    let done = tools.iter().any(|(tool, args)| {
-        let to = File::create(&part).expect("the build folder can be written");
-        let status = Command::new(tool)
-            .args(*args)
-            .arg(packed)
-            .stdout(to)
-            .status();
-        status.is_ok_and(|status| status.success())
-    });
-    assert!(
-        done,
-        "{} cannot be unpacked: install xz-utils or python3",
-        packed.display()
-    );
-    #[cfg(unix)]
-    fs::set_permissions(&part, std::os::unix::fs::PermissionsExt::from_mode(0o755))
-        .expect("a file of its own");
-    fs::rename(&part, &program).expect("the build folder can be written");
-    program
 }

@@ -4,7 +4,6 @@ use serde_json::Value;
 
 use crate::http::Client;
 use crate::library::{Household, Node, once_settled};
-use crate::program::Program;
 
 /// A household of three devices, all of which serve and vote.
 pub struct Three {
@@ -18,13 +17,7 @@ impl Three {
     /// Founds it, and waits until all vote.
     #[must_use]
     pub fn found() -> Self {
-        Self::found_with(&Program::built())
-    }
-
-    /// The same, with all devices running `program`.
-    #[must_use]
-    pub fn found_with(program: &Program) -> Self {
-        let first = Household::found_with(program);
+        let first = Household::found();
         let serving = first.serve();
         let second = first.joined("Laptop");
         let third = first.joined("NAS");

@@ -109,7 +109,7 @@ fn trouble_with(client: &Client, words: &str) -> String {
 fn all_is_there(client: &Client) {
     house::advance(NOTICE);
     let told = told(client);
-    // What is told may be of the disk before. The released version tells of none.
+    // What is told may be of the disk before.
     let disks = told["disks"].as_array();
     let here = disks.is_none_or(|disks| disks.iter().any(|disk| disk["here"] == true));
     assert!(here, "{told}");
@@ -232,7 +232,6 @@ fn each_of_two_alternating_disks_restores_the_household() {
         all_is_there(&client);
         let tip_of_first = client.get("/api/v1/ledger").json()["tip"].clone();
         backup.unplug("first");
-        // The released version takes any folder without being told.
         home.run(["household", "--add-disk"]);
         let second = import(home, 5);
         all_is_there(&client);

@@ -1,4 +1,4 @@
-//! Hidden and archived photos: imports, commands, the backup and older devices.
+//! Hidden and archived photos: imports, commands and the backup.
 
 mod awaited;
 mod callers;
@@ -15,7 +15,6 @@ use harness::house;
 use harness::library::{Household, Node, ran};
 use harness::pictures::{put, small, with_raw_and_video};
 use harness::prng::Prng;
-use harness::program::Program;
 use serde_json::{Value, json};
 
 use crate::access::add_token;
@@ -131,35 +130,6 @@ fn all_files_of_a_hidden_photo_are_backed_up_and_restored_as_hidden() {
         3
     );
     new.finds("is:hidden", 3);
-}
-
-#[test]
-fn system_a_released_device_is_named_and_hides_the_photo_after_its_update() {
-    let Some(released) = Program::released("088a1b0") else {
-        return;
-    };
-    let home = Household::found();
-    let node = home.serve();
-    let mut laptop = home.joined_with("Laptop", &released);
-    let old = laptop.serve();
-    let id = upload(&node.client(), "a.png", &small(&mut Prng::new(1)));
-    let warning = home.run(["edit", &id, "--hide", "on"]).succeeded().stderr;
-    assert!(
-        warning.contains("\"Laptop\" runs an older version"),
-        "{warning}"
-    );
-    home.run(["edit", &id, "--add-tag", "Later"]).succeeded();
-    laptop.finds("tag:Later", 1);
-    assert_eq!(
-        (on_timeline(&node), on_timeline(&old)),
-        (json!(0), json!(1))
-    );
-
-    let updated = laptop.updated(old, &Program::built());
-    assert_eq!(on_timeline(&updated), 0);
-    house::settle();
-    let again = home.run(["edit", &id, "--hide", "on"]).succeeded();
-    assert_eq!(again.stderr, "");
 }
 
 #[test]

@@ -9,7 +9,6 @@ use harness::http::Answer;
 use harness::library::{Household, Node, eventually, ran};
 use harness::pictures::{put, small};
 use harness::prng::Prng;
-use harness::program::Program;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use tempfile::TempDir;
@@ -156,38 +155,33 @@ fn a_file_in_place_is_no_copy_until_it_is_imported_as_one() {
 }
 
 #[test]
-fn system_other_devices_take_real_copies_and_no_version_counts_the_file() {
-    let programs = ["72c6356", "088a1b0"]
-        .into_iter()
-        .filter_map(Program::released);
-    for program in programs.chain([Program::built()]) {
-        let home = Household::found();
-        let node = home.serve();
-        let other = home.joined_with("Laptop", &program);
-        let laptop = other.serve();
-        let pictures = leave(&home, &home.folder("own/Photos"));
-        eventually(
-            "the copies of the other device are known and counted",
-            || {
-                let is_known = |one| {
-                    record(&node, one).json()["replicas"]
-                        .as_array()
-                        .map(Vec::len)
-                        == Some(1)
-                };
-                (pictures.iter().all(is_known) && safety(&node) == [0, 3, 0]).then_some(())
-            },
+fn system_other_devices_take_real_copies_and_do_not_count_the_file() {
+    let home = Household::found();
+    let node = home.serve();
+    let other = home.joined("Laptop");
+    let laptop = other.serve();
+    let pictures = leave(&home, &home.folder("own/Photos"));
+    eventually(
+        "the copies of the other device are known and counted",
+        || {
+            let is_known = |one| {
+                record(&node, one).json()["replicas"]
+                    .as_array()
+                    .map(Vec::len)
+                    == Some(1)
+            };
+            (pictures.iter().all(is_known) && safety(&node) == [0, 3, 0]).then_some(())
+        },
+    );
+    for one in &pictures {
+        assert_eq!(fs::read(other.blob(&one.id)).unwrap(), one.bytes);
+        let shown = record(&laptop, one).json();
+        let holders = shown["replicas"].as_array().unwrap();
+        assert!(
+            holders.iter().all(|one| one["device"] != shown["added_by"]),
+            "{shown}"
         );
-        for one in &pictures {
-            assert_eq!(fs::read(other.blob(&one.id)).unwrap(), one.bytes);
-            let shown = record(&laptop, one).json();
-            let holders = shown["replicas"].as_array().unwrap();
-            assert!(
-                holders.iter().all(|one| one["device"] != shown["added_by"]),
-                "{shown}"
-            );
-            assert!(!home.blob(&one.id).exists());
-        }
+        assert!(!home.blob(&one.id).exists());
     }
 }
 

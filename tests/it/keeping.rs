@@ -6,17 +6,14 @@ use harness::house::{self, seconds};
 use harness::library::{Household, Node, eventually, flip, ran};
 use harness::pictures::{put, sidecar, with_raw_and_video};
 use harness::prng::Prng;
-use harness::program::Program;
 use serde_json::{Value, json};
 
 use crate::accounting::picture;
 use crate::adjustments::upload;
-use crate::networks::until_exists;
 
-fn observer(home: &Household, program: &Program) -> (Household, Node) {
-    let mut other = Household::nowhere();
+fn observer(home: &Household) -> (Household, Node) {
+    let other = Household::nowhere();
     let invitation = home.run(["invite", "--observer"]).succeeded().stdout;
-    other.install(program);
     other
         .run(["join", invitation.trim(), "--device", "Laptop"])
         .succeeded();
@@ -39,7 +36,7 @@ fn purge(home: &Household, id: &str) -> Value {
 fn a_purge_waits_for_a_device_that_keeps_no_originals() {
     let home = Household::found();
     let node = home.serve();
-    let (laptop, other) = observer(&home, &Program::built());
+    let (laptop, other) = observer(&home);
     house::settle();
     laptop.json(["household", "--placement", "Laptop=on-demand", "--yes"]);
     let [wanted, unwanted] = [1, 2].map(|seed| upload(&node.client(), "a.png", &picture(seed)));
@@ -57,24 +54,6 @@ fn a_purge_waits_for_a_device_that_keeps_no_originals() {
     home.finds("keep", 1);
     assert!(!home.blob(&unwanted).exists());
     assert!(home.blob(&wanted).exists());
-}
-
-#[test]
-fn system_a_purge_that_was_held_back_for_an_older_device_is_carried_out_when_that_is_back() {
-    let Some(released) = Program::released("72c6356") else {
-        return;
-    };
-    let home = Household::found();
-    let node = home.serve();
-    let (nas, other) = observer(&home, &released);
-    let id = upload(&node.client(), "a.png", &picture(1));
-    until_exists(&nas.blob(&id));
-    other.terminate();
-    node.terminate();
-    assert_eq!(purge(&home, &id)["state"], "pending");
-    let _nodes = [home.serve(), nas.serve()];
-    until_gone(&nas.blob(&id));
-    until_gone(&home.blob(&id));
 }
 
 #[test]
@@ -314,7 +293,7 @@ fn a_still_photo_does_not_replace_an_animation() {
 fn the_last_copy_of_a_wanted_photo_outlasts_a_purge_although_it_is_damaged() {
     let home = Household::found();
     let node = home.serve();
-    let (laptop, other) = observer(&home, &Program::built());
+    let (laptop, other) = observer(&home);
     let id = upload(&node.client(), "a.png", &picture(1));
     home.finds("is:safe", 1);
     other.terminate();

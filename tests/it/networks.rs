@@ -25,7 +25,7 @@ fn add(home: &Household, bytes: usize) -> String {
         .to_owned()
 }
 
-/// For real programs that are released, emulated, cut off or about to be killed, and so cannot settle.
+/// For real programs that are emulated, cut off or about to be killed, and so cannot settle.
 #[track_caller]
 pub(crate) fn until_exists(path: &Path) {
     let what = format!("{} exists", path.display());

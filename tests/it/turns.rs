@@ -5,7 +5,6 @@ pub(crate) mod family;
 mod rescue;
 mod restoring;
 mod swaps;
-mod versions;
 
 use std::fs;
 use std::time::Duration;

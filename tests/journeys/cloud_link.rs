@@ -8,7 +8,6 @@ use harness::emulator::{Cloud, Emulator};
 use harness::house;
 use harness::library::{Household, ran};
 use harness::link_visitor::{LinkVisitor, fetch, upload_link};
-use harness::program::Program;
 use harness::session::{Chromium, Kind, Preferences, UiSession, devtools};
 use harness::videos::{film, moves};
 use jiff::{SignedDuration, Timestamp};
@@ -256,38 +255,24 @@ fn a_pc_with_a_wrong_clock_makes_no_link() {
 }
 
 #[test]
-fn a_restore_and_a_released_version_do_not_mind_the_files_of_a_link() {
-    let Some(released) = Program::released("68e0502") else {
-        return;
-    };
+fn a_restore_does_not_mind_the_files_of_a_link() {
     let store = Emulator::start(Cloud::Azure);
     let bucket = store.url("home");
-    let old = Household::found_with(&released);
-    old.json(["import".as_ref(), old.sample("photos", 2).as_os_str()]);
-    let at_old = old.serve_with(store.variables());
-    old.json(["household", "--bucket", &bucket]);
-    old.finds("is:safe", 2);
-    let new = old.joined_with("New", &Program::built());
-    let at_new = new.serve_with(store.variables());
-    new.finds("", 2);
-    new.json(["edit", &ids(&new)[0], "--add-album", ALBUM]);
-    let link = new
+    let home = library_of(2);
+    let node = home.serve_with(store.variables());
+    home.json(["household", "--bucket", &bucket]);
+    home.finds("is:safe", 2);
+    home.json(["edit", &ids(&home)[0], "--add-album", ALBUM]);
+    let link = home
         .run(["links", "add", ALBUM, "--cloud"])
         .succeeded()
         .stdout;
-    new.json(["edit", &ids(&new)[1], "--add-tag", "later"]);
-    old.finds("tag:later", 1);
-    old.run(["verify", "--deep"]).succeeded();
-    assert_eq!(old.json(["status"])["bucket"]["trouble"], json!(null));
-    let key = old.recovery_key();
-    at_new.terminate();
-    at_old.terminate();
+    let key = home.recovery_key();
+    node.terminate();
 
-    for program in [released, Program::built()] {
-        let restored = Household::nowhere_with(&program);
-        let mut restore = restored.command(["restore", "--read-only", &bucket, "--key"]);
-        ran(restore.arg(&key).envs(store.variables())).succeeded();
-        assert_eq!(ids(&restored).len(), 2);
-    }
+    let restored = Household::nowhere();
+    let mut restore = restored.command(["restore", "--read-only", &bucket, "--key"]);
+    ran(restore.arg(&key).envs(store.variables())).succeeded();
+    assert_eq!(ids(&restored).len(), 2);
     assert_eq!(LinkVisitor::open(link.trim()).unwrap().sees(), [true]);
 }

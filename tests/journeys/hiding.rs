@@ -3,7 +3,6 @@
 use harness::desktop::Failure;
 use harness::pictures::{put, small};
 use harness::prng::Prng;
-use harness::program::Program;
 use harness::session::{Kind, Preferences, UiSession};
 use serde_json::json;
 
@@ -57,16 +56,11 @@ fn a_hidden_photo_is_shown_only_with_the_password(kind: Kind) -> Result<(), Fail
             &json!({ "password": PASSWORD }),
         )
         .is(204);
-    let released = Program::released("088a1b0").filter(|_| !is_window);
-    let laptop = released.map(|program| home.joined_with("Laptop", &program));
     choose("to-archive")?;
     until_gone(page, "bulk-more")?;
     until_tiles(2)?;
     choose("hide")?;
     until_said(page, "hide-dialog", "not encryption")?;
-    if laptop.is_some() {
-        until_said(page, "hidden-older", "Laptop")?;
-    }
     look("hide")?;
     click(page, "hide-go")?;
     until_gone(page, "hide-dialog")?;

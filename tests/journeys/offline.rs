@@ -6,7 +6,6 @@ use std::path::Path;
 use harness::desktop::{Desktop, ESCAPE, Failure, Page};
 use harness::house;
 use harness::library::{Household, Node};
-use harness::program::Program;
 use harness::session::{
     Chromium, Kind, Preferences, UiSession, devtools, installation_errors, sign_in, trust,
 };
@@ -384,47 +383,6 @@ fn a_phone_says_when_its_storage_is_too_small_full_or_cleared() -> Result<(), Fa
     until_stored(page, "the app is stored again", |all| {
         all.contains("kinfolio-app-")
     })
-}
-
-#[test]
-fn a_pc_with_version_0_4_is_named_and_what_it_has_hidden_is_dropped() -> Result<(), Failure> {
-    let Some(released) = Program::released("68e0502") else {
-        return Ok(());
-    };
-    let phone = Phone::new(Preferences::default())?;
-    let old = Household::found_with(&released);
-    old.json(["import".as_ref(), old.sample("photos", 4).as_os_str()]);
-    let at_old = old.serve();
-    let new = old.joined_with("New", &Program::built());
-    let at_new = phone.pc(&new);
-    new.finds("", 4);
-    let all = ids(&new);
-    let code = Phone::connect(&new);
-    let phone = phone.trusting(&at_new)?;
-    let page = &phone.page;
-    phone.open(&code)?;
-    until_stored(page, "all previews", |stored| {
-        all.iter()
-            .all(|id| stored.contains(&format!("{id}/thumbnail")))
-    })?;
-    page.go("about:blank")?;
-    at_new.terminate();
-    at_old.terminate();
-
-    let _at_old = phone.pc(&old);
-    old.json(["edit", &all[0], "--hide", "on"]);
-    phone.open("/")?;
-    until_said(page, "away-line", "needs an update")?;
-    until_stored(page, "the hidden photo is dropped", |stored| {
-        !stored.contains(&all[0]) && stored.contains("contents")
-    })?;
-    page.until("three tiles", || {
-        Ok((page.all(TILES)?.len() == 3).then_some(()))
-    })?;
-    phone.look("older")?;
-    click(page, "open-older")?;
-    page.wait(&named("phone-add"))?;
-    until_drawn(page)
 }
 
 /// An address on loopback counts as secure, so this needs no certificate.

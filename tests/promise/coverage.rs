@@ -48,7 +48,6 @@ const COVERED: &[(Kind, &str)] = &[
     (Kind::Drop, "originals_kept"),
     (Kind::Damage, "originals_lost"),
     (Kind::Rename, "label_made label_moved place_changed"),
-    (Kind::Released("72c6356"), "photos_reread"),
     (
         Kind::DeliverAndUndo(Way::Folder),
         "photos_delivered routes/imports.rs",
@@ -83,6 +82,9 @@ const COVERED: &[(Kind, &str)] = &[
         "Guest link link_revoked links/visit.rs",
     ),
 ];
+
+/// The fields that are written only about photos that an earlier version has imported. `tests/released` covers them.
+const AFTER_AN_UPDATE: [&str; 1] = ["photos_reread"];
 
 /// The lines of a definition, without comments and attributes.
 fn lines(file: &str, head: &str) -> Vec<String> {
@@ -147,7 +149,8 @@ fn every_kind_of_edit_and_every_way_in_has_a_step() {
     let planned = COVERED
         .iter()
         .filter(|(kind, _)| kinds.iter().any(|(one, _)| one == kind));
-    let covered: BTreeSet<_> = planned.flat_map(|(_, names)| names.split(' ')).collect();
+    let mut covered: BTreeSet<_> = planned.flat_map(|(_, names)| names.split(' ')).collect();
+    covered.extend(AFTER_AN_UPDATE);
     assert_eq!(
         &names ^ &covered,
         BTreeSet::new(),

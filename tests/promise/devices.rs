@@ -48,7 +48,6 @@ impl World {
             Kind::BadFile => self.spoil_file(step),
             Kind::Mishap(mishap) => self.mishap(step, mishap, false),
             Kind::AfterRestore(mishap) => self.mishap(step, mishap, true),
-            Kind::Released(commit) => self.with_released(step, commit),
             Kind::Join | Kind::Observe => {
                 let joined = self.devices.len() < DEVICES_MAX
                     && self.join(if step.kind == Kind::Observe {

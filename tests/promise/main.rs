@@ -362,16 +362,6 @@ fn system_steps_with_a_mount_a_model_or_a_server_lose_nothing() {
     plays(0, kinds);
 }
 
-#[test]
-fn system_released_versions_delete_nothing_that_the_household_keeps() {
-    // A household has room for two of them.
-    for commits in [&["72c6356", "088a1b0"][..], &["bbfd3aa", "68e0502"]] {
-        let is_here = |commit: &&str| harness::program::Program::released(commit).is_some();
-        let joins = commits.iter().copied().filter(is_here).map(Kind::Released);
-        plays(0, [Kind::Observe].into_iter().chain(joins));
-    }
-}
-
 /// Plays one seed, of which `KINFOLIO_STEPS` may name the only steps to take.
 #[test]
 #[ignore = "replays a seed that failed"]

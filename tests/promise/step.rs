@@ -116,8 +116,6 @@ pub enum Kind {
     Mishap(Mishap),
     /// All devices are lost, and this happens to the backup right after the restore.
     AfterRestore(Mishap),
-    /// A device with the program of this commit joins, sees a purge fail, and is updated.
-    Released(&'static str),
     /// This happens to a family with folders in place. Such steps make histories of their own.
     Folders(Event),
     /// This happens to a family that shares albums. Such steps make histories of their own too.
@@ -125,12 +123,11 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// Whether it needs a mount, a model or another program, which only a system test has.
+    /// Whether it needs a mount, a model or a server, which only a system test has.
     pub fn needs_system(self) -> bool {
         matches!(
             self,
-            Self::Released(_)
-                | Self::InPlace(Fate::Unplugged)
+            Self::InPlace(Fate::Unplugged)
                 | Self::Work(Work::Face)
                 | Self::Race(Work::Face)
                 | Self::Arrive(Way::ImmichServer)
@@ -246,9 +243,6 @@ pub fn all_kinds() -> Vec<(Kind, u64)> {
         Kind::Image,
         Kind::SystemBackup,
         Kind::BadFile,
-        Kind::Released("72c6356"),
-        Kind::Released("088a1b0"),
-        Kind::Released("bbfd3aa"),
     ];
     KINDS
         .into_iter()

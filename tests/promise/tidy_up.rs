@@ -12,7 +12,7 @@ use crate::ways::{accepted, import};
 use crate::world::{World, sha256, text};
 
 impl World {
-    /// `None` if the device refuses it, as it does while another one has a released version.
+    /// `None` if the device refuses it.
     pub fn tidy_up(&mut self, step: &PlannedStep, at: usize) -> Option<String> {
         let device = &self.devices[at];
         let folder = self.dir.path().join(format!("Outing {}", step.number));

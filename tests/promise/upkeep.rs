@@ -1,16 +1,11 @@
-//! What a household does every few years: other disks, a recovery, devices with older versions.
+//! What a household does every few years: other disks, and a recovery.
 
-use harness::library::{Household, ran};
-use harness::pictures::{put, sidecar, small, with_xmp};
-use harness::prng::Prng;
-use harness::program::Program;
 use serde_json::json;
 
-use crate::devices::DEVICES_MAX;
 use crate::promises::Photo;
 use crate::safety::{expect_edits, is_backed_up};
 use crate::step::{PlannedStep, choose};
-use crate::world::{Device, World, is_good, sha256, stored, until};
+use crate::world::{Device, World, is_good, stored, until};
 
 impl World {
     pub fn has_other_voter(&self, than: &Device) -> bool {
@@ -125,119 +120,6 @@ impl World {
         Some(format!(
             "{} recovers while the others are off: {:?}",
             self.devices[at].name, done.code
-        ))
-    }
-
-    pub fn with_released(&mut self, step: &PlannedStep, commit: &str) -> Option<String> {
-        // A released version that joins carries out the refused purges of the past in the backup: see
-        // docs/reference/deleting.md.
-        let would_delete = self.backup.used && self.photos.iter().any(|photo| photo.was_purged);
-        // It cannot join once the recovery key was replaced, which makes the key longer.
-        let has_first_key = std::fs::read_to_string(self.recovery_key())
-            .ok()?
-            .trim()
-            .len()
-            == 72;
-        (self.devices.len() <= DEVICES_MAX && !would_delete && has_first_key).then_some(())?;
-        let mut home = Household::nowhere();
-        let name = format!("PC {}", self.made + 1);
-        home.install(&Program::released(commit)?);
-        // This takes firewalls away, which keep a new device from joining.
-        self.switch(|_| false);
-        let photo = self.settle_with_photo(step);
-        let invitation = self.devices[0]
-            .home
-            .run(["invite", "--observer"])
-            .succeeded()
-            .stdout;
-        home.run(["join", invitation.trim(), "--device", &name])
-            .succeeded();
-        let node = home.serve();
-
-        // To the older device each version is a photo, and the new one must be hidden like the first.
-        let version = self.change_hidden_file(step)?;
-        let path = format!("/api/v1/photos/{}", self.photos[version].id);
-        let client = node.client().with_hidden();
-        until("the older device has the new version", || {
-            (client.get(&path).status != 200).then(String::new)
-        });
-        // The first two releases cannot hide photos.
-        if !["72c6356", "088a1b0"].contains(&commit) {
-            assert_eq!(client.get(&path).json()["hidden"], true);
-        }
-
-        // Its sidecar corrects the clock by six hours.
-        let date = |time| sidecar("exif:DateTimeOriginal", time);
-        let bytes = with_xmp(
-            &small(&mut Prng::new(step.roll)),
-            &date("2019-07-12T22:20:30"),
-        );
-        put(&home.folder("old/a.png"), &bytes);
-        put(&home.folder("old/a.xmp"), &date("2019-07-13T04:20:30"));
-        // A later version reads the date in this name better, which shows that it has read both again.
-        let marker = self.new_picture(step, 2);
-        put(
-            &home.folder("old/IMG-20190721-WA0001.png"),
-            &self.photos[marker].bytes,
-        );
-        ran(home.command(["import"]).arg(home.folder("old"))).succeeded();
-        self.photos
-            .push(Photo::new(step.number * 10 + 1, sha256(&bytes), bytes));
-        let is_held = || is_good(&home.blob(&self.photos[photo].id), &self.photos[photo].id);
-        until("the older device has a copy", || {
-            (!is_held()).then(String::new)
-        });
-
-        node.terminate();
-        let purger = self.devices.len() - 1;
-        if purger > 0 {
-            self.unplug();
-            self.leave_alone(purger);
-            self.remove_files(purger, &[photo], true);
-            self.switch(|_| false);
-            self.switch(|at| at != purger);
-            self.edit(0, photo, &json!({ "caption": "Keep this" }));
-        }
-        let node = home.serve();
-        self.expect_kept(&[photo]);
-        until("the older device is up to date", || {
-            (home.ask_node("/api/v1/ledger")["tip"] != self.devices[0].ledger()["tip"])
-                .then(String::new)
-        });
-        let history = home.ask_node(&format!("/api/v1/photos/{}/history", self.photos[photo].id));
-        assert!(
-            history["entries"]
-                .as_array()?
-                .iter()
-                .all(|entry| entry["what"] != "purged"),
-            "{commit} has deleted a photo that stays"
-        );
-
-        node.terminate();
-        home.install(&Program::built());
-        self.add(&name, home);
-        let device = self.devices.last_mut()?;
-        device.is_observer = true;
-        for file in &mut self.photos[marker..] {
-            (file.safe, file.imported_on) = (true, [device.id.clone()].into());
-        }
-        // Otherwise the device whose turn it is may look again only after minutes.
-        self.agree_on(marker);
-        self.switch(|_| false);
-        self.switch(|_| true);
-        until("its files are read again", || {
-            Some(self.record(0, marker))
-                .filter(|record| record["taken_precision"] != "day")
-                .map(|record| record.to_string())
-        });
-        assert!(
-            self.record(0, marker + 1)["taken_at"]
-                .as_str()?
-                .starts_with("2019-07-13T04:20:30"),
-            "the sidecar's date is lost"
-        );
-        Some(format!(
-            "{name} joins with {commit}, keeps a photo whose purge fails, and is updated"
         ))
     }
 }

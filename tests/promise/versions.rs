@@ -46,17 +46,6 @@ impl World {
         });
     }
 
-    /// The file of a hidden photo gets stars on the first PC. Returns the new version.
-    pub fn change_hidden_file(&mut self, step: &PlannedStep) -> Option<usize> {
-        let photo = self.new_picture(step, 5);
-        self.import_own_file(step, 0, photo)?;
-        self.edit(0, photo, &json!({ "hidden": true }));
-        let version = self.with_stars(step, photo, 1);
-        self.import_own_file(step, 0, version)?;
-        assert_eq!(self.record(0, version)["hidden"], true);
-        Some(version)
-    }
-
     fn with_stars(&mut self, step: &PlannedStep, photo: usize, stars: usize) -> usize {
         let xmp = sidecar("xmp:Rating", &stars.to_string());
         let bytes = with_xmp(&self.photos[photo].bytes, &xmp);

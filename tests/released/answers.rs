@@ -1,14 +1,12 @@
 //! What commands printed with `--json`: every field is still there, with the same type of value.
 //!
-//! `answers.json` holds a session of the released program with the released library: each line as it
+//! `answers.json` holds a session of version 0.5 with its library: each line as it
 //! was typed, and what came back.
 
 use harness::library::{kinfolio, ran};
 use serde_json::Value;
 
-use crate::release::{Release, for_each_release};
-
-for_each_release!(system_command_output_keeps_all_released_fields);
+use crate::release::FIFTH;
 
 /// The commands to which a script has to add `--yes`, as the changelog says.
 const CONFIRMED: [&str; 7] = [
@@ -47,11 +45,12 @@ fn lost(at: &str, released: &Value, today: &Value) -> Vec<String> {
     }
 }
 
-fn system_command_output_keeps_all_released_fields(release: &Release) {
-    let home = release.stored();
-    // The session of the fourth release starts a backup there.
+#[test]
+fn system_command_output_keeps_all_released_fields() {
+    let home = FIFTH.stored();
+    // The session starts a backup there.
     std::fs::create_dir(home.folder("backup")).unwrap();
-    let session: Value = serde_json::from_str(&release.text("answers.json")).unwrap();
+    let session: Value = serde_json::from_str(&FIFTH.text("answers.json")).unwrap();
     let mut faults = Vec::new();
     for step in session.as_array().unwrap() {
         let line = step["line"].as_str().unwrap();

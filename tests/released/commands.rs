@@ -1,4 +1,4 @@
-//! The command line of the release: whatever could be typed is still accepted.
+//! The command line of version 0.5: whatever could be typed is still accepted.
 //!
 //! Names that are no longer shown in a help text count as long as they are accepted. So each is typed,
 //! with `--help` behind it: `kinfolio` reads what stands before that first.
@@ -7,12 +7,7 @@ use std::collections::BTreeMap;
 
 use harness::library::{kinfolio, ran};
 
-use crate::release::{Release, for_each_release};
-
-for_each_release!(
-    every_command_flag_and_value_is_still_accepted,
-    system_no_command_has_a_new_required_argument
-);
+use crate::release::FIFTH;
 
 /// What the release says of a command.
 #[derive(Debug, Default)]
@@ -168,8 +163,8 @@ fn example(flag: Option<&str>, value: &str) -> String {
 }
 
 /// What `help.txt` says of each command; the program itself is the one without a name.
-fn released(release: &Release) -> BTreeMap<String, Help> {
-    let text = format!("\n== \n{}", release.text("help.txt"));
+fn released() -> BTreeMap<String, Help> {
+    let text = format!("\n== \n{}", FIFTH.text("help.txt"));
     let parts = text.split("\n== ").skip(1);
     let parts = parts.map(|part| part.split_once('\n').unwrap());
     let all: BTreeMap<_, _> = parts
@@ -179,9 +174,10 @@ fn released(release: &Release) -> BTreeMap<String, Help> {
     all
 }
 
-fn every_command_flag_and_value_is_still_accepted(release: &Release) {
+#[test]
+fn every_command_flag_and_value_is_still_accepted() {
     let mut lines = Vec::new();
-    for (command, help) in released(release) {
+    for (command, help) in released() {
         let mut typed = vec![help.most()];
         typed.extend(help.flags.iter().flat_map(Flag::typed));
         typed.extend(help.commands.iter().map(|name| vec![name.clone()]));
@@ -204,9 +200,10 @@ fn every_command_flag_and_value_is_still_accepted(release: &Release) {
 }
 
 /// No flag or argument is needed now that was not before.
-fn system_no_command_has_a_new_required_argument(release: &Release) {
+#[test]
+fn system_no_command_has_a_new_required_argument() {
     let dir = tempfile::tempdir().unwrap();
-    for (number, (command, help)) in released(release).into_iter().enumerate() {
+    for (number, (command, help)) in released().into_iter().enumerate() {
         // It would measure for a while.
         let is_slow = command == "bench ledger";
         // A usage does not show that one of several is needed: a path or `--watch`, `--count` or `--mess`.

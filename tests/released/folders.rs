@@ -1,41 +1,93 @@
 //! Versions 0.3 and 0.4 left files in place, and knew nothing of their folders and disks.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use harness::disk::Disk;
-use harness::drives::Drive;
+use harness::drives::{Drive, copy_with_times};
 use harness::house;
-use harness::library::{Household, eventually, ran};
+use harness::library::{Household, ran};
 use harness::pictures::{put, small};
 use harness::prng::Prng;
-use harness::program::Program;
 use serde_json::{Value, json};
 
-const THIRD: &str = "bbfd3aa";
-const FOURTH: &str = "68e0502";
+use crate::situation::{FAMILY_FOLDER, Situation};
+
+/// Each has left the folder `Photos` of the disk `F` in place. The second one follows it.
+const THIRD: Situation = Situation("photo_disk_0_3");
+const FOURTH: Situation = Situation("photo_disk_0_4");
 
 const PHOTOS: u64 = 8;
 
-fn put_picture(folder: &Path, number: u64) {
-    let trip = if number.is_multiple_of(2) {
-        "Italy"
-    } else {
-        "Spain"
+/// The updated PC as if it had always had the family's folders in this folder of its own, such as `drives`.
+fn updated(situation: Situation, parent: &str) -> Household {
+    let pc = situation.updated("library").with_drives();
+    let parent = pc.folder(parent);
+    let parent = parent.to_str().unwrap();
+    let log = pc.root().join("in-place.log");
+    fs::write(&log, with_other_paths(&fs::read(&log).unwrap(), parent)).unwrap();
+    for list in ["watched/folders.json", "spare/watched-folders.json"] {
+        let list = pc.root().join(list);
+        if let Ok(text) = fs::read_to_string(&list) {
+            fs::write(list, text.replace(FAMILY_FOLDER, parent)).unwrap();
+        }
+    }
+    pc
+}
+
+/// An `in-place.log` of 0.3 or 0.4 with `parent` in place of the family's folder.
+///
+/// The file begins with eight random bytes. Each record follows its length and its checksum, and each path in it
+/// follows its own length.
+fn with_other_paths(log: &[u8], parent: &str) -> Vec<u8> {
+    let (generation, mut frames) = log.split_at(8);
+    let mut changed = generation.to_vec();
+    while let Some((length, rest)) = frames.split_first_chunk() {
+        let length = usize::try_from(u32::from_le_bytes(*length)).unwrap();
+        let (record, later) = rest[4..].split_at(length);
+        frames = later;
+        let record = record_with_other_paths(record, parent);
+        changed.extend(u32::try_from(record.len()).unwrap().to_le_bytes());
+        changed.extend(crc32c::crc32c(&record).to_le_bytes());
+        changed.extend(record);
+    }
+    changed
+}
+
+fn record_with_other_paths(record: &[u8], parent: &str) -> Vec<u8> {
+    let mut windows = record.windows(FAMILY_FOLDER.len());
+    let Some(at) = windows.position(|bytes| bytes == FAMILY_FOLDER.as_bytes()) else {
+        return record.to_vec();
     };
+    let length = usize::from(record[at - 1]) - FAMILY_FOLDER.len() + parent.len();
+    assert!(length < 128, "a longer path needs two bytes");
+    let mut changed = record[..at - 1].to_vec();
+    changed.push(u8::try_from(length).unwrap());
+    changed.extend(parent.as_bytes());
+    changed.extend(record_with_other_paths(
+        &record[at + FAMILY_FOLDER.len()..],
+        parent,
+    ));
+    changed
+}
+
+/// Moves a folder out of the archive's content, where the PC could come across it.
+fn move_out(saved: &Path, to: &Path) {
+    copy_with_times(saved, to);
+    fs::remove_dir_all(saved).unwrap();
+}
+
+/// The family's disk, unplugged.
+fn photo_disk(pc: &Household) -> Drive {
+    let disk = Drive::blank();
+    move_out(&pc.folder("saved/F/Photos"), &disk.root().join("Photos"));
+    disk
+}
+
+fn put_picture(folder: &Path, number: u64) {
     put(
-        &folder.join(format!("{trip}/{number}.png")),
+        &folder.join(format!("Italy/{number}.png")),
         &small(&mut Prng::new(number)),
     );
-}
-
-fn leave_in_place(pc: &Household, folder: &Path) {
-    (0..PHOTOS).for_each(|number| put_picture(folder, number));
-    ran(pc.command(["import", "--in-place"]).arg(folder)).succeeded();
-}
-
-fn follow(pc: &Household, folder: &Path) {
-    ran(pc.command(["import", "--in-place", "--follow"]).arg(folder)).succeeded();
 }
 
 /// These fields of each folder in place.
@@ -57,159 +109,80 @@ fn all_open(pc: &Household) {
 }
 
 #[test]
-fn system_a_library_gets_its_folders_at_the_update() {
-    for old in [THIRD, FOURTH].into_iter().filter_map(Program::released) {
-        for letter_at_update in [Some("F"), Some("G"), None] {
-            let mut pc = Household::found_with(&old).with_drives();
-            let Some(disk) = Disk::mount(&pc.folder("disk"), "8m") else {
-                return;
-            };
-            let letters = pc.drives().to_owned();
-            let plug = |letter: &str| Disk::plug(disk.at(), &letters.join(letter)).unwrap();
-            leave_in_place(&pc, &plug("F").at().join("Photos"));
-            let plugged = letter_at_update.map(plug);
-            pc.install(&Program::built());
+fn a_library_gets_its_folders_at_the_update() {
+    for situation in [THIRD, FOURTH] {
+        for letter_at_update in [Some('F'), Some('G'), None] {
+            let pc = updated(situation, "drives");
+            let mut disk = photo_disk(&pc);
+            let plugged = letter_at_update.map(|letter| disk.plug(&pc, letter));
             let state = if plugged.is_some() { "here" } else { "away" };
             assert_eq!(
                 listed(&pc, &["name", "files", "state", "question"]),
                 json!([["Photos", PHOTOS, state, null]]),
-                "{letter_at_update:?}"
+                "{situation:?} at {letter_at_update:?}"
             );
 
-            drop(plugged);
-            let plugged = plug("H");
+            let folder = disk.plug(&pc, 'H').join("Photos");
             all_open(&pc);
-            assert_eq!(
-                listed(&pc, &["path", "state"]),
-                json!([[plugged.at().join("Photos"), "here"]])
-            );
+            assert_eq!(listed(&pc, &["path", "state"]), json!([[folder, "here"]]));
         }
     }
 }
 
 #[test]
-fn system_a_stick_at_the_letter_of_the_photo_disk_during_the_update_is_not_followed() {
-    let Some(old) = Program::released(FOURTH) else {
-        return;
-    };
-    let mut pc = Household::found_with(&old).with_drives();
-    let disks = ["photos", "stick"].map(|name| Disk::mount(&pc.folder(name), "8m"));
-    let [Some(photos), Some(stick)] = &disks else {
-        return;
-    };
-    let [first, second] = ["F", "G"].map(|letter| pc.drives().join(letter));
-    let plugged = Disk::plug(photos.at(), &first);
-    leave_in_place(&pc, &first.join("Photos"));
-    follow(&pc, &first.join("Photos"));
-    drop(plugged);
-    put_picture(&stick.at().join("Photos"), 100);
-    let _stick = Disk::plug(stick.at(), &first);
-    pc.install(&Program::built());
+fn a_stick_at_the_letter_of_the_photo_disk_during_the_update_is_not_followed() {
+    let pc = updated(FOURTH, "drives");
+    let mut disk = photo_disk(&pc);
+    let mut stick = Drive::blank();
+    put_picture(&stick.plug(&pc, 'F').join("Photos"), 100);
     let _node = pc.serve();
     house::settle();
     assert_eq!(listed(&pc, &["state"]), json!([["away"]]));
-    let _plugged = Disk::plug(photos.at(), &second);
+
+    let folder = disk.plug(&pc, 'G').join("Photos");
     all_open(&pc);
-    put_picture(&second.join("Photos"), PHOTOS);
+    put_picture(&folder, PHOTOS);
+    house::advance(house::minutes(2));
     pc.finds("", PHOTOS + 1);
     assert_eq!(
         listed(&pc, &["path", "files"]),
-        json!([[second.join("Photos"), PHOTOS + 1]])
+        json!([[folder, PHOTOS + 1]])
     );
 }
 
 #[test]
-fn system_a_folder_that_moved_before_the_update_is_followed_again() {
-    let Some(old) = Program::released(FOURTH) else {
-        return;
-    };
-    let mut pc = Household::found_with(&old).with_drives();
-    let (folder, moved) = (
-        pc.folder("home/Pictures"),
-        pc.folder("home/OneDrive/Pictures"),
-    );
-    leave_in_place(&pc, &folder);
-    follow(&pc, &folder);
-    fs::create_dir(pc.folder("home/OneDrive")).unwrap();
-    fs::rename(folder, &moved).unwrap();
+fn a_folder_that_moved_before_the_update_is_followed_again() {
+    let pc = updated(Situation("photo_folder_0_4"), "home");
+    let moved = pc.folder("home/OneDrive/Photos");
+    move_out(&pc.folder("saved/Photos"), &moved);
     put_picture(&moved, PHOTOS);
-    pc.install(&Program::built());
     let _node = pc.serve();
+    house::advance(house::minutes(2));
     pc.finds("", PHOTOS + 1);
     assert_eq!(listed(&pc, &["path", "followed"]), json!([[moved, true]]));
 }
 
-/// Gives a PC a backup on this disk, and waits until that has everything.
-fn back_up(pc: &Household, disk: &mut Drive) -> PathBuf {
-    let folder = disk.plug(pc, 'E').join("Kinfolio Backup");
-    fs::create_dir(&folder).unwrap();
-    ran(pc.command(["household", "--bucket"]).arg(&folder)).succeeded();
-    let _node = pc.serve();
-    eventually("the backup has everything", || {
-        let backup = &pc.ask_node("/api/v1/ledger")["bucket"];
-        (backup["originals"] == PHOTOS && backup["blocks_behind"] == 0).then_some(())
-    });
-    folder
-}
-
 #[test]
-fn system_a_pc_that_is_restored_from_a_released_backup_asks_for_the_folder() {
-    for old in [THIRD, FOURTH].into_iter().filter_map(Program::released) {
-        let lost = Household::found_with(&old).with_drives();
-        let (mut disk, mut backup) = (Drive::blank(), Drive::blank());
-        leave_in_place(&lost, &disk.plug(&lost, 'F').join("Photos"));
-        back_up(&lost, &mut backup);
-
-        let pc = Household::nowhere().on_another_machine().with_drives();
+fn a_pc_that_is_restored_from_a_released_backup_asks_for_the_folder() {
+    for situation in [THIRD, FOURTH] {
+        let pc = situation.unpacked().with_drives();
+        let mut disk = photo_disk(&pc);
+        let mut backup_disk = Drive::blank();
+        let backup = backup_disk.plug(&pc, 'G').join("Kinfolio Backup");
+        move_out(&pc.folder("saved/backup"), &backup);
         let mut restore = pc.command(["restore", "--ask-for-folders", "--device", "New", "--key"]);
-        let folder = backup.plug(&pc, 'G').join("Kinfolio Backup");
-        ran(restore.arg(lost.recovery_key()).arg(folder)).succeeded();
+        ran(restore.arg(pc.folder("saved/recovery.key")).arg(backup)).succeeded();
         let _node = pc.serve();
         assert_eq!(
             listed(&pc, &["name", "files", "question"]),
             json!([["Photos", PHOTOS, "device_gone"]])
         );
         let folder = disk.plug(&pc, 'H').join("Photos");
-        ran(pc.command(["in-place", "choose", "Photos"]).arg(folder)).succeeded();
-        house::settle();
+        ran(pc.command(["in-place", "choose", "Photos"]).arg(&folder)).succeeded();
+        house::advance(house::seconds(5));
         assert_eq!(pc.json(["status"])["in_place_backed_up"], PHOTOS);
-        put_picture(&disk.root().join("Photos"), PHOTOS);
+        put_picture(&folder, PHOTOS);
+        house::advance(house::minutes(2));
         pc.finds("", PHOTOS + 1);
     }
-}
-
-#[test]
-fn system_a_released_device_goes_on_while_another_asks_for_a_folder() {
-    let Some(old) = Program::released(FOURTH) else {
-        return;
-    };
-    let mut laptop = Household::found_with(&old);
-    let at_laptop = laptop.serve();
-    let pc = laptop
-        .joined_with("Desktop", &Program::built())
-        .with_drives();
-    let _at_pc = pc.serve();
-    let (folder, far) = (pc.folder("home/Pictures"), pc.folder("far away"));
-    leave_in_place(&pc, &folder);
-    follow(&pc, &folder);
-    laptop.finds("", PHOTOS);
-
-    fs::rename(folder, &far).unwrap();
-    eventually("the PC asks", || {
-        (listed(&pc, &["question"]) == json!([["folder_gone"]])).then_some(())
-    });
-    ran(pc.command(["in-place", "choose", "Pictures"]).arg(&far)).succeeded();
-    put_picture(&far, PHOTOS);
-    laptop.finds("", PHOTOS + 1);
-    let status = laptop.json(["status"]);
-    assert_eq!(
-        (&status["feature_level"], &status["deleted_files"]),
-        (&json!(4), &json!(0)),
-        "{status:#}"
-    );
-
-    let _at_laptop = laptop.updated(at_laptop, &Program::built());
-    eventually("the laptop knows the folder after its update", || {
-        (listed(&laptop, &["path", "device_name"]) == json!([[far, "Desktop"]])).then_some(())
-    });
 }

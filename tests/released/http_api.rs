@@ -1,19 +1,18 @@
-//! The HTTP API of the release, compared with the one that is served now.
+//! The HTTP API of version 0.5, compared with the one that is served now.
 
 mod breaks;
 mod schemas;
 
 use harness::library::Household;
 
-use crate::release::{Release, for_each_release};
+use crate::release::FIFTH;
 
-for_each_release!(every_route_and_field_of_the_release_is_still_there);
-
-fn every_route_and_field_of_the_release_is_still_there(release: &Release) {
+#[test]
+fn every_route_and_field_of_the_release_is_still_there() {
     let home = Household::found();
     let node = home.serve();
     let today = node.client().get("/openapi.json").is(200).json();
-    let released = serde_json::from_str(&release.text("openapi.json")).unwrap();
+    let released = serde_json::from_str(&FIFTH.text("openapi.json")).unwrap();
     let breaks = breaks::between(&released, &today);
     assert!(
         breaks.is_empty(),

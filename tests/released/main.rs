@@ -1,9 +1,9 @@
-//! What a released Kinfolio stored and offered: today's opens it whole, and keeps what it offered.
+//! Today's Kinfolio opens whatever a release has stored, and keeps what version 0.5 has offered to programs.
 //!
 //! Each release has an entry in `release.rs`, and a folder that is named for its commit. That holds a library and its
-//! bucket, the records that its photos had, what commands answered, the OpenAPI document and the texts of `--help`.
-//! The tests with devices of two versions also need the released program, which is not part of this repository.
-//! Their names begin with `system_`, and so do those of the tests that kill a device or wait for one.
+//! bucket, and the records that its photos had. The folder of 0.5 also has what commands answered, the OpenAPI document
+//! and the texts of `--help`. `situations` has smaller households, each with one thing that is hard to carry over.
+//! No test runs a released program.
 
 #![allow(
     clippy::unwrap_used,
@@ -13,11 +13,11 @@
 
 mod answers;
 mod backup;
+mod cloud_link;
 mod commands;
 mod comparison;
 mod damage;
 mod folders;
-mod household;
 mod http_api;
 mod interrupted;
 mod level_five;
@@ -25,12 +25,15 @@ mod level_four;
 mod level_three;
 mod level_two;
 mod library;
+mod offline;
+mod place_links;
 mod records;
 mod release;
 mod reread;
 mod rescue;
-mod rules;
+mod situation;
 mod situations;
-mod upgrade;
+mod stolen;
+mod unfinished;
 
 harness::link_kinfolio!();

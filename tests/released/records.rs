@@ -1,11 +1,9 @@
 //! Photos' records as the release showed them, compared with what is shown now.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::PathBuf;
 
-use harness::http::Client;
-use harness::library::{Household, eventually};
+use harness::library::Household;
 use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 
@@ -39,37 +37,6 @@ pub fn differences(at: &str, released: &Value, today: &Value) -> Vec<String> {
         _ if released == today => Vec::new(),
         _ => vec![format!("{at}: was {released}, is {today}")],
     }
-}
-
-/// Checks that all devices show the same of these photos. Devices of an older version do not know every field.
-pub fn are_the_same(clients: &[Client], ids: &BTreeSet<String>) {
-    let all = eventually("all show their records at one height", || {
-        let all: Vec<_> = clients.iter().map(|client| records(client, ids)).collect();
-        let mut records = all.iter().flat_map(BTreeMap::values);
-        let height = &all[0].first_key_value()?.1["as_of"];
-        records.all(|one| one["as_of"] == *height).then_some(all)
-    });
-    let (first, others) = all.split_first().unwrap();
-    let pairs = others
-        .iter()
-        .flat_map(|other| first.iter().zip(other.values()));
-    let faults: Vec<_> = pairs
-        .flat_map(|((id, one), other)| differences(id, one, other))
-        .filter(|fault| !fault.contains(": is missing, was "))
-        .collect();
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
-}
-
-fn records(client: &Client, ids: &BTreeSet<String>) -> BTreeMap<String, Value> {
-    let all = ids.iter().map(|id| {
-        let path = format!("/api/v1/photos/{id}");
-        let mut record = client.get(&path).is(200).json();
-        // A device knows of its own copy before the others do.
-        let replicas = record["replicas"].as_array_mut().unwrap();
-        replicas.retain(|one| !one["verified_at"].is_null());
-        (id.clone(), record)
-    });
-    all.collect()
 }
 
 /// Checks every record of the release; `adapt` takes out of today's what has to be different.

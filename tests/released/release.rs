@@ -3,10 +3,8 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::LazyLock;
 
 use harness::library::{Household, ran};
-use harness::program::Program;
 use harness::tools::project;
 use serde_json::Value;
 
@@ -162,13 +160,6 @@ macro_rules! for_each_release {
     };
 }
 
-/// The same for the releases whose programs are kept.
-macro_rules! for_each_program {
-    ($($test:ident),* $(,)?) => {
-        $(crate::release::for_releases!($test: first FIRST, second SECOND, third THIRD, fourth FOURTH);)*
-    };
-}
-
 macro_rules! for_releases {
     ($test:ident: $($name:ident $release:ident),*) => {
         mod $test {
@@ -180,22 +171,9 @@ macro_rules! for_releases {
     };
 }
 
-pub(crate) use {for_each_program, for_each_release, for_releases};
-
-/// The feature level of today's program.
-pub static NEWEST_LEVEL: LazyLock<u64> = LazyLock::new(|| {
-    let home = Household::found();
-    // A device announces its level before it writes a setting that needs one.
-    home.run(["household", "--time-zone", "UTC"]).succeeded();
-    home.json(["status"])["feature_level"].as_u64().unwrap()
-});
+pub(crate) use {for_each_release, for_releases};
 
 impl Release {
-    /// Its program, if this machine has it.
-    pub fn program(&self) -> Option<Program> {
-        Program::released(self.commit)
-    }
-
     /// A file in its folder.
     pub fn file(&self, name: &str) -> PathBuf {
         project("tests/released").join(self.commit).join(name)

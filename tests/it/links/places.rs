@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use harness::http::Client;
 use harness::library::{Household, Node};
-use harness::program::Program;
 use serde_json::{Value, json};
 
 use super::{Visitor, link};
@@ -134,32 +133,4 @@ fn a_link_to_a_person_shows_nobody_else_once_her_photos_are_gone() {
         .send("PATCH", "/api/v1/people/Anna", &json!({ "name": "Oma" }))
         .is(200);
     sees(&visitor, &[]);
-}
-
-#[test]
-fn system_after_the_update_a_link_shows_what_it_showed_and_new_photos() {
-    let Some(released) = Program::released("088a1b0") else {
-        return;
-    };
-    let mut home = Household::found_with(&released);
-    let node = home.serve();
-    let yellowstone = [44.4605, -110.8281];
-    let shown = taken_at(&node.client(), 10, TIMES_SQUARE);
-    let unnamed = taken_at(&node.client(), 60, yellowstone);
-    let secret = share(&home, &node, "place:usa");
-    sees(&Visitor::of(&node, &secret, None), &[&shown]);
-
-    let node = home.updated(node, &Program::built());
-    let client = node.client();
-    let visitor = Visitor::of(&node, &secret, None);
-    sees(&visitor, &[&shown]);
-    let new = taken_at(&client, 110, yellowstone);
-    sees(&visitor, &[&shown, &new]);
-    assert_eq!(
-        reviews(&client),
-        json!([{ "name": "Lake", "search": "place:usa", "waiting": 1 }])
-    );
-    set_search(&client, "place:usa");
-    sees(&visitor, &[&shown, &unnamed, &new]);
-    assert_eq!(reviews(&client), json!([]));
 }

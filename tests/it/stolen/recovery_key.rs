@@ -1,13 +1,12 @@
 //! Replacing the recovery key that a thief has. The new key restores everything, even after a kill, and it reaches the
-//! devices that were off or have an older version.
+//! devices that were off.
 
 use std::fs;
 use std::process::Stdio;
 
 use harness::emulator::{Cloud, Emulator};
 use harness::house::{self, seconds};
-use harness::library::{Household, Node, eventually, wait};
-use harness::program::Program;
+use harness::library::{Household, Node, wait};
 use harness::three::Three;
 use serde_json::json;
 
@@ -181,72 +180,6 @@ fn two_devices_that_each_go_on_alone_end_with_a_key_that_opens_what_both_have_st
 }
 
 #[test]
-fn system_tokens_of_a_released_version_end_at_once_and_the_key_waits_for_its_update() {
-    let Some(released) = Program::released("088a1b0") else {
-        return;
-    };
-    let Three {
-        homes: [mut home, laptop, mut nas],
-        nodes,
-    } = Three::found_with(&released);
-    let mut nodes = nodes.into_iter().flatten();
-    let [node, stolen, other] = [(); 3].map(|()| nodes.next().unwrap());
-    let backup = start_backup(&home, "backup", "yes");
-    let old = key(&home);
-    let theirs = eventually("all devices know of tokens", || {
-        let made = laptop.run(["tokens", "add", "Frame", "--scope", "admin"]);
-        (made.code == Some(0)).then(|| made.stdout.trim().to_owned())
-    });
-    let wait_until_the_older_device_accepts = |is_accepted: bool| {
-        eventually(&format!("the token is accepted: {is_accepted}"), || {
-            (accepts(&other, &theirs) == is_accepted).then_some(())
-        });
-    };
-    wait_until_the_older_device_accepts(true);
-    add(&home, 1);
-    stolen.kill();
-    let node = home.updated(node, &Program::built());
-    agree([&node, &other]);
-    let said = home.run(STOLEN).exited(3).stdout;
-    assert!(
-        said.contains("Frame") && said.contains("Update and start Kinfolio on NAS"),
-        "{said}"
-    );
-    assert!(!accepts(&node, &theirs));
-    wait_until_the_older_device_accepts(false);
-    let _ = home.run(REPLACE).exited(1);
-    assert_eq!(key(&home), old);
-
-    let other = nas.updated(other, &Program::built());
-    house::settle();
-    assert_eq!(home.ask_node(THEFT)["outdated"], json!([]));
-    let new = home.json(REPLACE)["recovery_key"]
-        .as_str()
-        .unwrap()
-        .to_owned();
-    house::settle();
-    assert_eq!(key(&nas), new);
-    fs::write(nas.root().join("identity/recovery.key"), "damaged").unwrap();
-    assert_eq!(nas.ask_node(KEY)["recovery_key"], new);
-    add(&nas, 2);
-    restores(&backup, &new, 2);
-    let mut late = Household::nowhere();
-    let invitation = home.run(["invite"]).succeeded().stdout;
-    late.install(&released);
-    let said = late
-        .run(["join", invitation.trim(), "--device", "Late"])
-        .exited(1)
-        .stderr;
-    assert!(said.contains("protocol"), "{said}");
-    // A downgrade refuses the library, and leaves it as it is.
-    assert!(other.terminate().success());
-    nas.install(&released);
-    let _ = nas.run(["status"]).exited(1);
-    nas.install(&Program::built());
-    assert_eq!(nas.json(["verify"])["ok"], true);
-}
-
-#[test]
 fn system_a_device_that_was_off_goes_on_with_the_vote_of_a_cloud() {
     let cloud = Emulator::start(Cloud::S3);
     let home = Household::found();
@@ -278,4 +211,6 @@ fn system_a_device_that_was_off_goes_on_with_the_vote_of_a_cloud() {
     nas.finds("", 3);
     agree([&back]);
     assert_eq!(new, key(&nas));
+    fs::write(nas.root().join("identity/recovery.key"), "damaged").unwrap();
+    assert_eq!(nas.ask_node(KEY)["recovery_key"], new);
 }

@@ -10,7 +10,6 @@ use harness::house::{self, seconds};
 use harness::library::{Household, Node, Ran, eventually, ran};
 use harness::pictures;
 use harness::prng::Prng;
-use harness::program::Program;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -38,8 +37,8 @@ pub(crate) fn ledger(node: &Node) -> Value {
     node.client().get("/api/v1/ledger").is(200).json()
 }
 
-/// A story checks this after `time`. Real programs are asked until it is true, because released ones cannot settle, and
-/// a backup has timers that settling does not wait for.
+/// A story checks this after `time`. Real programs are asked until it is true, because a backup has timers that
+/// settling does not wait for.
 #[track_caller]
 pub(crate) fn expect_after(time: Duration, what: &str, mut is_true: impl FnMut() -> bool) {
     if house::is_story() {
@@ -103,9 +102,9 @@ pub(crate) fn files(folder: &Path) -> Vec<PathBuf> {
 }
 
 impl Family {
-    /// Both PCs run this program and are off.
-    pub(crate) fn of(program: &Program) -> Self {
-        let first = Household::found_with(program);
+    /// Both PCs are off.
+    pub(crate) fn without_backup() -> Self {
+        let first = Household::found();
         let node = first.serve();
         let second = first.joined("Laptop");
         let nodes = [node, second.serve()];
@@ -128,10 +127,6 @@ impl Family {
             photos: BTreeMap::new(),
             newest: None,
         }
-    }
-
-    pub(crate) fn without_backup() -> Self {
-        Self::of(&Program::built())
     }
 
     pub(crate) fn with_folder() -> Self {
