@@ -24,7 +24,7 @@ CHUNK, HEADER, TAG = 1 << 20, 35, 16  # in bytes
 GENERATIONS = range(1, 1_000_000)  # A photo that was deleted for good and added again has such a number in its name.
 
 # What else an encrypted backup holds: ledger files, records in JSON, previews, probes, a marker and a voter's key.
-NO_ORIGINAL = (rb'kinfolio(\x01| catalogue)|\{.{0,400}"household": ?"[0-9a-f]{64}"|....\xff\xd8\xff'
+NO_ORIGINAL = (rb'kinfolio[\x01-\x20]|\{.{0,400}"household": ?"[0-9a-f]{64}"|....\xff\xd8\xff'
                rb"|([a-z]{3,9}|Each device writes its own segments.\n|.{32})\Z")
 
 TIFF, BRAND = rb"(II\*\0|MM\0\*)", rb"....ftyp(....){0,12}"

@@ -38,6 +38,7 @@ const COVERED: &[(Kind, &str)] = &[
     (Kind::Sharing(Deed::Theft), "device_reported access_resumed"),
     (Kind::Sharing(Deed::RestoreFromDrawer), "access_paused"),
     (Kind::Sharing(Deed::Link), "cloud_link_changed"),
+    (Kind::PutBack, "nothing"),
     (Kind::Trash, "trash"),
     (Kind::Purge, "photos_purged originals_deleted"),
     (Kind::Undo, "action_undone"),
@@ -48,7 +49,6 @@ const COVERED: &[(Kind, &str)] = &[
     (Kind::Drop, "originals_kept"),
     (Kind::Damage, "originals_lost"),
     (Kind::Rename, "label_made label_moved place_changed"),
-    (Kind::Released("72c6356"), "photos_reread nothing"),
     (
         Kind::DeliverAndUndo(Way::Folder),
         "photos_delivered routes/imports.rs",
@@ -83,6 +83,9 @@ const COVERED: &[(Kind, &str)] = &[
         "Guest link link_revoked links/visit.rs",
     ),
 ];
+
+/// The fields that only the ledger of an earlier version has or gets. `tests/released` covers them.
+const AFTER_AN_UPDATE: [&str; 2] = ["features_supported", "photos_reread"];
 
 /// The lines of a definition, without comments and attributes.
 fn lines(file: &str, head: &str) -> Vec<String> {
@@ -143,13 +146,12 @@ fn every_kind_of_edit_and_every_way_in_has_a_step() {
             .lines()
             .filter_map(|path| Some(&path[path.rmatch_indices('/').nth(1)?.0 + 1..])),
     );
-    // Only older ledgers have it.
-    names.remove("features_supported");
     let kinds = [all_kinds(), folder_kinds(), sharing_kinds()].concat();
     let planned = COVERED
         .iter()
         .filter(|(kind, _)| kinds.iter().any(|(one, _)| one == kind));
-    let covered: BTreeSet<_> = planned.flat_map(|(_, names)| names.split(' ')).collect();
+    let mut covered: BTreeSet<_> = planned.flat_map(|(_, names)| names.split(' ')).collect();
+    covered.extend(AFTER_AN_UPDATE);
     assert_eq!(
         &names ^ &covered,
         BTreeSet::new(),

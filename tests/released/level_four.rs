@@ -79,8 +79,8 @@ fn the_folder_in_place_is_still_followed() {
     assert_eq!(
         Value::from_iter(folders),
         json!([
-            ["/srv/miller-family/in-place", true],
-            ["/srv/miller-family/Scans", false]
+            ["/srv/miller-family/Scans", false],
+            ["/srv/miller-family/in-place", true]
         ])
     );
 }

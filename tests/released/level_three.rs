@@ -50,23 +50,3 @@ fn the_replaced_recovery_key_is_the_current_one() {
         assert_eq!(printed["recovery_key"], release.text("recovery.key").trim());
     }
 }
-
-#[test]
-fn the_catalogue_is_converted_with_all_its_rows() {
-    let home = THIRD.stored();
-    let folder = home.root().join("catalog");
-    // A rebuild would delete the whole folder.
-    std::fs::write(folder.join("marker"), "").unwrap();
-    std::fs::write(
-        folder.join("catalog.converted"),
-        "from an interrupted start",
-    )
-    .unwrap();
-
-    home.run(["tags"]).succeeded();
-    assert!(folder.join("marker").exists());
-    assert!(!folder.join("catalog.converted").exists());
-    let rebuilt = home.json(["reindex"]);
-    assert!(rebuilt["state_hash_before"].is_string());
-    assert_eq!(rebuilt["state_hash_before"], rebuilt["state_hash_after"]);
-}

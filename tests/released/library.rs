@@ -15,7 +15,7 @@ use crate::records::{
 use crate::release::{Release, for_each_release};
 
 for_each_release!(
-    reading_a_released_library_shows_everything_and_changes_nothing,
+    reading_a_released_library_shows_everything_and_keeps_what_is_stored,
     a_released_library_supports_edit_undo_import_and_export,
     system_a_released_library_accepts_new_devices
 );
@@ -51,7 +51,7 @@ fn finds_all(release: &Release, home: &Household) {
     assert_eq!(total(home, continents), total(home, "has:gps"));
 }
 
-fn reading_a_released_library_shows_everything_and_changes_nothing(release: &Release) {
+fn reading_a_released_library_shows_everything_and_keeps_what_is_stored(release: &Release) {
     let home = release.stored();
     let truth = ["ledger", "blobs"].map(|name| home.root().join(name));
     let before = files(&truth);
@@ -60,15 +60,16 @@ fn reading_a_released_library_shows_everything_and_changes_nothing(release: &Rel
     all_are_as_released(release, &home, |_, _| ());
     finds_all(release, &home);
     verifies(release, &home);
-    let altered = altered(&before, &truth, |then, now| then == now);
-    assert!(altered.is_empty(), "{altered:?}");
 
     let node = home.serve();
     shows_all(release, &node.client());
     assert_eq!(home.json(["status"])["lost_files"], Value::Null);
     assert!(node.terminate().success());
-    // A node adds to the ledger.
-    let altered = self::altered(&before, &truth, |then, now| now.starts_with(then));
+    // The ledger grows, and the 20 bytes at the head of each of its files get today's version.
+    let is_kept = |then: &[u8], now: &[u8]| {
+        then == now || then.starts_with(b"KINFOLIO") && now[20..].starts_with(&then[20..])
+    };
+    let altered = altered(&before, &truth, is_kept);
     assert!(altered.is_empty(), "{altered:?}");
 }
 

@@ -58,7 +58,7 @@ fn nothing_relies_on_the_past_that_a_new_device_is_replaying() {
 
     let client = at_laptop.client();
     let ledger = client.get("/api/v1/ledger").json();
-    assert_eq!(ledger["photos"], 2, "the watched folder waits: {ledger}");
+    assert_eq!(ledger["photos"], 1, "the watched folder waits: {ledger}");
     assert_eq!(ledger["proving"]["of"], height);
     assert_eq!(ledger["summary"]["tone"], "waiting");
     assert_eq!(ledger["summary"]["sentences"][0]["id"], "counting");

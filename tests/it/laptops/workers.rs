@@ -28,7 +28,7 @@ const WORKERS: [(&str, bool, &str); 6] = [
     (
         "Essential",
         false,
-        "Announcing Carrying CatalogFollower Checking Counting DeviceEvents DrawingLeftovers \
+        "Carrying CatalogFollower Checking Counting DeviceEvents DrawingLeftovers \
         Expiring Fetching FindingGaps FinishingRemovals FollowingFiles FromDevices Hashing IndexFollower Joining \
         KeepingCopies Ledger LocatingFolders Measuring Migrating NewBlocks Purging ReadingContents \
         RecordingBackupChoice Regrouping Releasing RemovingLinkFiles Repairing \

@@ -48,27 +48,20 @@ fn a_backup_with_a_checkpoint_restores_and_loses_it_with_the_first_change() {
 }
 
 #[test]
-fn a_catalogue_that_was_never_compared_with_the_ledger_is_rebuilt() {
-    for marker in ["catalog/unproven", "catalog.false"] {
+fn the_files_of_a_checkpoint_are_removed_from_a_library() {
+    for marker in ["bucket-checkpoint", "catalog.false"] {
         let home = Household::found();
         import(&home, 2);
-        // A catalogue that is at the ledger's tip is opened as it is, so only the marker can make it go.
         let file = |name| home.root().join(name);
-        let leftovers = [
-            marker,
-            "catalog/of the checkpoint",
-            "index/of the checkpoint",
-            "identity/has-seen",
-            "bucket-checkpoint",
-            "bucket-checkpoint.card",
-        ];
+        let leftovers = [marker, "identity/has-seen", "bucket-checkpoint.card"];
+        fs::remove_file(file("migrations.json")).unwrap();
         for name in leftovers {
             fs::write(file(name), "1\n").unwrap();
         }
 
         assert_eq!(home.json(["search", "rating:0"])["total"], 2);
-        assert_eq!(leftovers.map(|name| file(name).exists()), [false; 6]);
+        assert_eq!(leftovers.map(|name| file(name).exists()), [false; 3]);
         let is_height_kept = file("identity/joined-at").exists();
-        assert_eq!(is_height_kept, marker == "catalog/unproven");
+        assert_eq!(is_height_kept, marker != "catalog.false");
     }
 }

@@ -14,7 +14,7 @@ fn rewrite(bundle: &Path, at: impl Fn(usize) -> usize) {
     let mut bytes = fs::read(bundle).unwrap();
     bytes.truncate(bytes.len() - 4);
     let at = at(bytes.len());
-    bytes[at] ^= 2;
+    bytes[at] ^= 0x80;
     bytes.extend(crc32c::crc32c(&bytes).to_le_bytes());
     fs::write(bundle, bytes).unwrap();
 }

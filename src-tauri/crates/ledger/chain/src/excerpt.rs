@@ -177,12 +177,17 @@ mod tests {
             assert!(Excerpt::decode(changed.into()).is_err(), "byte {at}");
         }
         let mut newer = bytes;
-        newer[8] = 2;
+        newer[8] = FORMAT_VERSION + 1;
         let damaged = Excerpt::decode(newer.clone().into());
         assert_eq!(damaged, Err(ExcerptError::Damaged));
         newer.push(0);
         let newer = Excerpt::decode(newer.into()).unwrap_err();
-        assert_eq!(newer, ExcerptError::Newer { version: 2 });
+        assert_eq!(
+            newer,
+            ExcerptError::Newer {
+                version: FORMAT_VERSION + 1
+            }
+        );
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Removes what checkpoints have left in a library's folder. A *checkpoint* was a copy of the catalogue, which versions
 //! up to 0.5 took from the inviting device or from the backup, and compared with the ledger only later.
 //!
-//! Such a catalogue is never used, because it has an older format. It is deleted with its folder when the library opens.
+//! Such a catalogue is never used, because it has an older format. It is deleted when the library opens.
 
 use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_core::error::{IoContext, Result};

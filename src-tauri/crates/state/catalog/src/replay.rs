@@ -21,20 +21,21 @@ use kinfolio_edits::merge::{Author, Names, PreviousValues};
 use kinfolio_edits::payload::{DecodeError, DecodedEdit, EditContext, LibraryEdit, PhotoChange};
 use kinfolio_edits::upload_note::UploadNote;
 
-use crate::CatalogError;
 use crate::held_rows::HeldRow;
 use crate::pending_rights::Rights;
 use crate::row::{HistoryKind, HistoryRow, PhotoRow, UnseenRow};
 use crate::state::{EditPosition, Verified};
 use crate::working::{WORKING_MAX, Working};
 use crate::writing::Tables;
+use crate::{CatalogError, tables};
 pub(super) use blocks::BlockReplay;
 pub use blocks::Source;
-pub(crate) use levels::Levels;
+use levels::Levels;
 
 /// A state, with the photos that are being changed.
 pub(super) struct Replay<'t> {
     pub(super) state: Tables<'t>,
+    levels: Levels,
     working: BTreeMap<FileHash, Box<Working>>,
     /// Number of history rows since the working set was last stored.
     remembered: usize,
@@ -66,8 +67,9 @@ impl EditOrigin {
 }
 
 impl<'t> Replay<'t> {
-    pub(super) fn on(state: Tables<'t>) -> Self {
-        Replay {
+    pub(super) fn on(state: Tables<'t>) -> Result<Self, CatalogError> {
+        Ok(Replay {
+            levels: state.row(tables::LEVELS_KEY)?,
             state,
             working: BTreeMap::new(),
             remembered: 0,
@@ -76,7 +78,7 @@ impl<'t> Replay<'t> {
             unknown: 0,
             newer: 0,
             was_wide: false,
-        }
+        })
     }
 
     /// Applies an edit of the library; skips records of other programs.
@@ -101,7 +103,7 @@ impl<'t> Replay<'t> {
         let Some(edit) = place.rights.allow(edit) else {
             return Ok(());
         };
-        let Some(rules) = self.state.levels.rules_of(&place, &edit) else {
+        let Some(rules) = self.levels.rules_of(&place, &edit) else {
             return Ok(());
         };
         place.author.rules = rules;
@@ -238,6 +240,9 @@ impl<'t> Replay<'t> {
     /// The state and the changed photos, each once and sorted.
     pub(super) fn finish(mut self) -> Result<(Tables<'t>, Vec<FileHash>), CatalogError> {
         self.store()?;
+        self.state.put_row(tables::LEVELS_KEY, &self.levels)?;
+        self.state
+            .put_row(tables::AREAS_SINCE_KEY, &self.levels.areas_since)?;
         self.stored.sort_unstable();
         self.stored.dedup();
         Ok((self.state, self.stored))

@@ -73,7 +73,7 @@ pub(super) const PURGED: TableDefinition<(u64, Id), ()> = table!("purged");
 /// (Photo, backup's address) → how often the backup's copy of its original was reported missing or damaged.
 pub(super) const LOSSES: TableDefinition<(Id, &str), u64> = table!("losses");
 /// [`SETTINGS_KEY`] → [`kinfolio_edits::settings::Settings`], absent while all have their defaults; [`LEVELS_KEY`] →
-/// [`crate::replay::Levels`]; [`MEMBER_VERSIONS_KEY`] → [`crate::MemberVersions`];
+/// the state of `replay/levels.rs`; [`MEMBER_VERSIONS_KEY`] → [`crate::MemberVersions`];
 /// [`WRITERS_KEY`] → the last writer of each setting; [`ALBUMS_KEY`] →
 /// [`kinfolio_edits::album::AlbumLog`]; [`FOLDERS_KEY`] → the [`crate::BackupFolder`] of each device;
 /// [`IN_PLACE_KEY`] → [`crate::FolderLog`]; [`STANDINGS_KEY`] → [`crate::Standings`]; [`CLOUD_LINKS_KEY`] →
@@ -131,6 +131,8 @@ pub(super) const WRITERS_KEY: &str = "writers";
 /// The [`kinfolio_edits::own_place::PlaceLog`], and the places that it results in.
 pub(super) const PLACE_LOG_KEY: &str = "place log";
 pub(super) const PLACES_KEY: &str = "places";
+/// The edit from which on each device has named photos after areas.
+pub(super) const AREAS_SINCE_KEY: &str = "areas since";
 
 /// Keys of [`META`].
 pub(super) const META_FORMAT: &str = "format";

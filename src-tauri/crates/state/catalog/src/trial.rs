@@ -47,7 +47,7 @@ impl View {
         let overlay = RefCell::new(reader.overlay.clone());
         let progress = AtomicU64::new(0);
         let writer = Writer::ToOverlay(reader, &overlay);
-        let mut replay = BlockReplay::on(Tables::open(writer, &progress)?);
+        let mut replay = BlockReplay::on(Tables::open(writer, &progress)?)?;
         let payloads = Vec::from_iter(payloads.iter().cloned().map(Payload::Opaque));
         let at = (FIRST_TRIAL + self.trials, 0);
         replay.edits(source, &payloads, at, None, Rights::All)?;

@@ -185,6 +185,6 @@ impl Update<'_> {
             has_pending,
         };
         let tables = Tables::open(layers, &self.catalog.photos_changed)?;
-        Ok(BlockReplay::on(tables))
+        BlockReplay::on(tables)
     }
 }

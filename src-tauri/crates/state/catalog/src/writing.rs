@@ -19,7 +19,6 @@ use crate::household::read_or_default;
 use crate::labels::Labels;
 use crate::listing::Day;
 use crate::photo_rows::WritableRows;
-use crate::replay::Levels;
 use crate::row::{self, HistoryRow, PhotoRow};
 use crate::state::{EditPosition, Step};
 use crate::storage::{ReadableTable, Table, Writer};
@@ -68,7 +67,6 @@ pub(super) struct Tables<'t> {
     adopted: Table<'t, (Device, u64, u64, u64), ()>,
     pictures: Table<'t, (&'static [u8; 16], Id), ()>,
     versions: Table<'t, Id, Id>,
-    pub(super) levels: Levels,
     pub(super) member_versions: MemberVersions,
     /// See [`tables::HEARD_KEY`].
     pub(super) heard: BTreeMap<[u8; 16], Height>,
@@ -83,7 +81,6 @@ impl<'t> Tables<'t> {
     ) -> Result<Self, CatalogError> {
         let settings = transaction.open_table(tables::SETTINGS)?;
         Ok(Tables {
-            levels: read_or_default(&settings, tables::LEVELS_KEY)?,
             member_versions: read_or_default(&settings, tables::MEMBER_VERSIONS_KEY)?,
             heard: read_or_default(&settings, tables::HEARD_KEY)?,
             photos_changed,
@@ -135,16 +132,10 @@ impl<'t> Tables<'t> {
             let before = self.meta.get(key)?.map_or(0, |guard| guard.value());
             self.meta.insert(key, before + more)?;
         }
-        for (key, row) in [
-            (tables::LEVELS_KEY, row::encode(&self.levels, "settings")?),
-            (
-                tables::MEMBER_VERSIONS_KEY,
-                row::encode(&self.member_versions, "settings")?,
-            ),
-            (tables::HEARD_KEY, row::encode(&self.heard, "settings")?),
-        ] {
-            self.settings.insert(key, row.as_slice())?;
-        }
+        let versions = std::mem::take(&mut self.member_versions);
+        self.put_row(tables::MEMBER_VERSIONS_KEY, &versions)?;
+        let heard = std::mem::take(&mut self.heard);
+        self.put_row(tables::HEARD_KEY, &heard)?;
         self.meta.insert(tables::META_NEXT, next)?;
         if let Some(tip) = tip {
             self.meta.insert(tables::META_TIP, tip)?;

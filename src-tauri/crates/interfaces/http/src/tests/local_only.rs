@@ -1,6 +1,6 @@
 //! Tests, on a real library, of routes that only the local window and command line may use.
 
-use std::net::Ipv4Addr;
+use std::net::{IpAddr, Ipv4Addr};
 use std::os::unix::fs::PermissionsExt;
 use std::slice::from_ref;
 
@@ -19,6 +19,12 @@ use crate::Access;
 const KEY: &str = "/api/v1/household/recovery-key";
 const EXPORTS: &str = "/api/v1/exports";
 const NO_EXPORT: &str = "/api/v1/exports/0000000000000000";
+
+/// A caller on loopback, which may send a token without TLS.
+const THIS_MACHINE: Peer = Peer {
+    address: IpAddr::V4(Ipv4Addr::LOCALHOST),
+    is_tls: false,
+};
 
 /// A library with its API for the window and for the network.
 struct Served {
@@ -65,11 +71,10 @@ async fn ask(
     headers: &[(header::HeaderName, &str)],
     body: &Value,
 ) -> (StatusCode, Value) {
-    let peer = Peer {
-        address: Ipv4Addr::LOCALHOST.into(),
-        is_tls: false,
-    };
-    let mut request = Request::builder().method(method).uri(path).extension(peer);
+    let mut request = Request::builder()
+        .method(method)
+        .uri(path)
+        .extension(THIS_MACHINE);
     request = request.header(header::CONTENT_TYPE, "application/json");
     for (name, value) in headers {
         request = request.header(name, *value);
@@ -127,6 +132,7 @@ async fn a_signed_in_browser_gives_the_token_again_before_it_hands_over_the_libr
     let served = Served::new().await;
     let signed_in =
         Request::post("/api/v1/session").header(header::CONTENT_TYPE, "application/json");
+    let signed_in = signed_in.extension(THIS_MACHINE);
     let signed_in = signed_in.body(Body::from(json!({ "token": served.token }).to_string()));
     let signed_in = served.network.clone().oneshot(signed_in.unwrap()).await;
     let signed_in = signed_in.unwrap();

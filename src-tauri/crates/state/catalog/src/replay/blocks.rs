@@ -45,11 +45,11 @@ pub(crate) struct BlockReplay<'t> {
 }
 
 impl<'t> BlockReplay<'t> {
-    pub(crate) fn on(tables: Tables<'t>) -> Self {
-        Self {
-            replay: Replay::on(tables),
+    pub(crate) fn on(tables: Tables<'t>) -> Result<Self, CatalogError> {
+        Ok(Self {
+            replay: Replay::on(tables)?,
             tip: None,
-        }
+        })
     }
 
     pub(crate) fn block(&mut self, block: &Block) -> Result<(), CatalogError> {
@@ -61,6 +61,7 @@ impl<'t> BlockReplay<'t> {
             .membership()
             .filter(|_| header.config_hash_next != header.config_hash);
         if let Some(membership) = membership {
+            self.replay.levels.change(&membership.change);
             self.replay.state.member_changes(&membership.change)?;
         }
         let mut index = 0;
@@ -73,7 +74,7 @@ impl<'t> BlockReplay<'t> {
             )?;
             index += batch.payloads.len() as u32;
         }
-        self.replay.state.levels.end_block();
+        self.replay.levels.end_block();
         Ok(())
     }
 
@@ -131,8 +132,14 @@ impl<'t> BlockReplay<'t> {
                 context: EditContext::default(),
             };
             match payload {
-                Payload::Founding(founding) => self.replay.state.put_founders(&founding.members)?,
-                Payload::Epoch(epoch) => self.replay.state.epoch_begins(epoch, height)?,
+                Payload::Founding(founding) => {
+                    self.replay.levels.found(&founding.members);
+                    self.replay.state.put_founders(&founding.members)?;
+                }
+                Payload::Epoch(epoch) => {
+                    self.replay.levels.start_epoch(epoch);
+                    self.replay.state.epoch_begins(epoch, height)?;
+                }
                 // The block records whether the edit takes effect.
                 Payload::Membership(_) => {}
                 Payload::Task(_) => {}

@@ -25,7 +25,7 @@ type FeatureLevel = u32;
 
 /// The household's feature level, with the data that determines it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Levels {
+pub(super) struct Levels {
     level: FeatureLevel,
     /// Whether any edit has named its rules.
     has_ended: bool,
@@ -36,7 +36,7 @@ pub(crate) struct Levels {
     /// The levels that devices have announced.
     announced: BTreeMap<[u8; 16], FeatureLevel>,
     /// The edit from which on each device has named photos after areas instead of towns, in the ledger's order.
-    pub(crate) areas_since: Vec<Stamp>,
+    pub(super) areas_since: Vec<Stamp>,
 }
 
 impl Default for Levels {
@@ -114,14 +114,14 @@ impl Levels {
     }
 
     /// Notes the members of the first block.
-    pub(crate) fn found(&mut self, members: &[Member]) {
+    pub(super) fn found(&mut self, members: &[Member]) {
         for member in members {
             self.set_role(member.id, member.role);
         }
     }
 
     /// Follows a change of the members.
-    pub(crate) fn change(&mut self, change: &Change) {
+    pub(super) fn change(&mut self, change: &Change) {
         match change {
             Change::Join { member, .. } => self.set_role(member.id, member.role),
             Change::Role { device, role } => self.set_role(*device, *role),
@@ -134,7 +134,7 @@ impl Levels {
     }
 
     /// The device that starts an epoch is its only voter.
-    pub(crate) fn start_epoch(&mut self, epoch: &Epoch) {
+    pub(super) fn start_epoch(&mut self, epoch: &Epoch) {
         if let EpochAuthor::Restored { .. } = epoch.author_device {
             self.announced.clear();
             // From level 5 on, a restored device does not lower the level before it has announced its own.
@@ -158,7 +158,7 @@ impl Levels {
     /// The level rises to the highest one that all voters support. It falls only when a device with an older version
     /// joins for the first time, so that all devices merge in the same way. If a member returns after a long time
     /// with an old version, the level does not change.
-    pub(crate) fn end_block(&mut self) {
+    pub(super) fn end_block(&mut self) {
         let newcomers = self.voters.difference(&self.voted_before);
         let lowest = newcomers.map(|device| self.supported(device)).min();
         self.level = lowest.map_or(self.level, |lowest| lowest.min(self.level));

@@ -337,10 +337,10 @@ fn a_purged_photo_is_absent_until_it_is_imported_again() {
     assert_eq!(snapshot.purged_since(None).unwrap(), []);
     assert_eq!(snapshot.count().unwrap(), 3);
 
-    // As with any other import, undoing it moves the photo to the trash.
+    // Undoing that import leaves the photo, because somebody has taken it out of the trash.
     chain.block(2, 8, &[undo(2, 7)]);
     catalog.apply(&chain.blocks()[9..]).unwrap();
-    assert!(catalog.photo(&id(1)).unwrap().unwrap().trashed);
+    assert!(!catalog.photo(&id(1)).unwrap().unwrap().trashed);
 }
 
 /// Each generation of a photo has its own copy in the backup. Late reports apply only to the generation that they

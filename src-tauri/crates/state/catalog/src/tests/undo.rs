@@ -66,7 +66,7 @@ fn undo_skips_a_field_that_a_later_edit_changed() {
         chain.acts(1, 1, &[(2, change(&[id(1)], caption("mine")))]);
         chain.acts(2, base, &[(2, change(&[id(1)], caption("yours")))]);
         chain.acts(1, 2, &[(3, undo(1, 2))]);
-        check(&chain, "yours", usize::from(base == 1), (0, 1));
+        check(&chain, "yours", 0, (0, 1));
     }
     // A change of another field of the same photo does not matter.
     let starred = PhotoChange {
@@ -145,15 +145,16 @@ fn undo_trashes_an_import_of_many_edits_in_one_step() {
     assert_eq!(import.written_ms, Some(7_000));
     chain.acts(1, 6, &[(10, undo(1, 7))]);
     catalog.apply(&chain.blocks()[7..]).unwrap();
-    assert_eq!(came(&catalog, &chain), (2, 1));
+    // The other device has worked on photos 1 and 3, so they stay.
+    assert_eq!(came(&catalog, &chain), (1, 2));
     let trashed = |n| catalog.photo(&id(n)).unwrap().unwrap().trashed;
-    assert_eq!((trashed(1), trashed(2), trashed(3)), (true, true, false));
+    assert_eq!((trashed(1), trashed(2), trashed(3)), (false, true, false));
     assert_eq!(catalog.view().unwrap().last_action(me).unwrap(), None);
-    let history = catalog.history(&id(1)).unwrap();
+    let history = catalog.history(&id(2)).unwrap();
     let edit = history[0].edit;
-    assert_eq!(history[2].what, HistoryEvent::Undone { edit });
+    assert_eq!(history[3].what, HistoryEvent::Undone { edit });
     let times: Vec<_> = history.iter().map(|one| one.written_ms).collect();
-    assert_eq!(times, [Some(7_000), Some(1_000), Some(10_000)]);
+    assert_eq!(times, [7_000, 8_000, 9_000, 10_000].map(Some));
     assert_eq!(catalog.history(&id(3)).unwrap().len(), 2);
 }
 

@@ -10,7 +10,6 @@ use kinfolio_edits::photo::PhotoFile;
 
 use super::View;
 use crate::household::read_or_default;
-use crate::replay::Levels;
 use crate::{CatalogError, tables};
 
 /// Which names a position has, besides those of own places.
@@ -101,7 +100,7 @@ impl View {
         let table = self.transaction.open_table(tables::SETTINGS)?;
         Ok(Some(PlaceConsent {
             log: read_or_default(&table, tables::PLACE_LOG_KEY)?,
-            updates: read_or_default::<Levels>(&table, tables::LEVELS_KEY)?.areas_since,
+            updates: read_or_default(&table, tables::AREAS_SINCE_KEY)?,
             search,
             links,
         }))

@@ -19,7 +19,6 @@ use crate::{ActionName, CatalogError, HeldId, PausedAccess, Report, Standings, r
 
 impl Tables<'_> {
     pub(crate) fn put_founders(&mut self, members: &[Member]) -> Result<(), CatalogError> {
-        self.levels.found(members);
         members
             .iter()
             .try_for_each(|member| self.put_member(member))
@@ -40,7 +39,6 @@ impl Tables<'_> {
         epoch: &Epoch,
         height: Height,
     ) -> Result<(), CatalogError> {
-        self.levels.start_epoch(epoch);
         let before = self
             .forks
             .iter()?
@@ -58,7 +56,6 @@ impl Tables<'_> {
     }
 
     pub(crate) fn member_changes(&mut self, change: &MemberChange) -> Result<(), CatalogError> {
-        self.levels.change(change);
         match change {
             MemberChange::Join { member, .. } => self.put_member(member)?,
             MemberChange::Name { device, name } => {
@@ -81,7 +78,19 @@ impl Tables<'_> {
         self.put_row(tables::SETTINGS_KEY, settings)
     }
 
-    fn put_row(&mut self, key: &str, value: &impl serde::Serialize) -> Result<(), CatalogError> {
+    /// A row of the table of settings.
+    pub(crate) fn row<T: Default + serde::de::DeserializeOwned>(
+        &self,
+        key: &str,
+    ) -> Result<T, CatalogError> {
+        read_or_default(&self.settings, key)
+    }
+
+    pub(crate) fn put_row(
+        &mut self,
+        key: &str,
+        value: &impl serde::Serialize,
+    ) -> Result<(), CatalogError> {
         self.settings
             .insert(key, row::encode(value, "settings")?.as_slice())?;
         Ok(())

@@ -193,6 +193,19 @@ fn only_a_copy_that_is_under_way_is_called_so() {
     assert!(!is_copying(off(), unplugged(12)));
 }
 
+#[test]
+fn a_pc_that_needs_an_update_is_named_until_somebody_removes_it() {
+    let older = summary(&json!({ "outdated": true }), &[]);
+    assert_eq!(older.tone, Warning);
+    assert_eq!(
+        older.sentences,
+        [Unsure.into(), UpdateOther.naming("Laptop")]
+    );
+    assert_eq!(older.advice, Some(Do::UpdateOther.naming("Laptop")));
+    let removed = summary(&json!({ "outdated": true, "reported": "unused" }), &[]);
+    assert_eq!(removed.tone, Good);
+}
+
 /// Each concern, with the line that it has while all photos are safe.
 fn concerns() -> Vec<(Value, Tone, [SentenceId; 2])> {
     let disk = json!({ "kind": "disk", "id": "first", "name": "file:///usb", "overdue": true });
