@@ -84,3 +84,41 @@ fn nothing_relies_on_the_past_that_a_new_device_is_replaying() {
     let found = client.get("/api/v1/search").json();
     assert_eq!(found["total"], 2, "the scan and one photo: {found}");
 }
+
+/// The ledger arrives in two parts, and only the second one hides the photo.
+#[test]
+fn a_new_device_never_shows_a_photo_that_is_hidden_later() {
+    let pc = Household::found();
+    let at_pc = pc.serve();
+    let [hidden, shown] = [1, 2].map(|seed| {
+        let picture = small(&mut Prng::new(seed));
+        upload(&at_pc.client(), &format!("{seed}.png"), &picture)
+    });
+    let invitation = pc.run(["invite", "--observer"]).succeeded().stdout;
+    let laptop = Household::nowhere();
+    laptop
+        .run(["join", invitation.trim(), "--device", "Laptop"])
+        .succeeded();
+    // The laptop is as if it had joined only after the photo was hidden.
+    let height = pc.json(["status"])["height"].as_u64().unwrap() + 20;
+    fs::write(laptop.root().join("identity/joined-at"), height.to_string()).unwrap();
+    let at_laptop = laptop.serve();
+    house::settle();
+    let answers = || {
+        [&hidden, &shown].map(|id| {
+            at_laptop
+                .client()
+                .get(&format!("/api/v1/photos/{id}"))
+                .status
+        })
+    };
+    assert_eq!(answers(), [404, 404]);
+
+    pc.json(["edit", &hidden, "--hide", "on"]);
+    for number in 0..20 {
+        pc.json(["edit", &shown, "--caption", &number.to_string()]);
+    }
+    house::settle();
+    assert_eq!(answers(), [404, 200]);
+    assert!(!laptop.root().join("identity/joined-at").exists());
+}

@@ -56,7 +56,7 @@ fn the_files_of_a_checkpoint_are_removed_from_a_library() {
         let leftovers = [marker, "identity/has-seen", "bucket-checkpoint.card"];
         fs::remove_file(file("migrations.json")).unwrap();
         for name in leftovers {
-            fs::write(file(name), "1\n").unwrap();
+            fs::write(file(name), "1000\n").unwrap();
         }
 
         assert_eq!(home.json(["search", "rating:0"])["total"], 2);

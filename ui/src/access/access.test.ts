@@ -54,6 +54,23 @@ describe('the access settings', () => {
     await waitFor(() => expect(screen.queryByTestId('revoke-token')).toBeNull());
   });
 
+  it('say that a PC which needs an update still accepts a revoked token', async () => {
+    const backend = scriptedBackend({ photos: 0, devices: 2 });
+    backend.setDevice(1, { outdated: true });
+    backend.access.tokens.mockResolvedValue([
+      {
+        name: 'Frame',
+        scope: 'read',
+        created_at: '2026-01-01T00:00:00Z',
+        expired: false,
+        state: 'committed',
+      },
+    ]);
+    await openSettings(backend);
+    await click('revoke-token');
+    expect((await screen.findByTestId('older-devices')).textContent).toContain('still allows access');
+  });
+
   it('take a password only if it was typed twice', async () => {
     const backend = scriptedBackend({ photos: 0 });
     await openSettings(backend);

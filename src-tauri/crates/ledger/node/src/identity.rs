@@ -248,10 +248,18 @@ pub(crate) fn save_joined_at(root: &Path, height: Height) -> Result<(), NodeErro
 }
 
 /// The height that the household's ledger had when the device in `root` joined. `None` for a device that has founded
-/// the household or was restored.
+/// the household, was restored or has caught up.
 pub fn joined_at(root: &Path) -> Option<Height> {
     let path = root.join(IDENTITY_FOLDER).join(JOINED_AT_FILE);
     std::fs::read_to_string(path).ok()?.trim().parse().ok()
+}
+
+/// Notes that the device in `root` has reached the height of [`joined_at`].
+///
+/// # Errors
+/// If the file cannot be removed.
+pub fn forget_joined_at(root: &Path) -> Result<(), NodeError> {
+    unmark(root, JOINED_AT_FILE)
 }
 
 /// Saves durably when the other members were last heard from, and how long they have been silent.

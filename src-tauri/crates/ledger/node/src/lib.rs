@@ -52,7 +52,7 @@ pub use error::{NodeError, SubmitError};
 pub use folder_marks::{expect_writable_record, note_move};
 pub use founding::Founder;
 pub use heal::{cut_at_fork, raise_ledger_version};
-pub use identity::{device, joined_at, last_height, new_bucket, recovery_key};
+pub use identity::{device, forget_joined_at, joined_at, last_height, new_bucket, recovery_key};
 pub use invitation::{Admission, Invitation, ParseInvitationError};
 pub use kinfolio_chain::bundle::BUNDLE_BYTES_MAX;
 pub use kinfolio_chain::config::{MEMBERS_MAX, is_legible, is_same_name};

@@ -321,10 +321,11 @@ fn open_catalog(
                 why: "it is ahead of the chain".to_owned(),
             }));
         }
+        // A new device has the household's first block, whatever else it still lacks.
+        if catalog.height().is_none() && kinfolio_node::joined_at(layout.root()).is_some() {
+            catalog.apply(&node.blocks(0, 1).map_err(LibraryError::Node)?)?;
+        }
         let index = if is_new {
-            if catalog.height().is_none() {
-                catalog.apply(&node.blocks(0, 1).map_err(LibraryError::Node)?)?;
-            }
             None
         } else {
             rebuilding::catch_up(layout, node, &catalog, reporter)?

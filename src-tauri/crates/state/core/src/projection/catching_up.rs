@@ -2,11 +2,11 @@
 //! has reached the height at which it joined, it is *catching up*, and its catalogue is a state of the past.
 //!
 //! People at the device may look at that state and edit it, as on a laptop that was off. Nothing else may rely on it.
-//! For example, the catalogue of 2019 has a link that was revoked in 2020, names a backup that was given up since, and
-//! lacks the block that hides a photo. So workers and watched folders [`wait`](CatchingUp::wait), and tokens, links,
-//! the password and purges are [refused](CatchingUp::expect_done).
+//! For example, the catalogue of 2019 has a link that was revoked in 2020, and names a backup that was given up since.
+//! So workers and watched folders [`wait`](CatchingUp::wait), and tokens, links, the password and purges are
+//! [refused](CatchingUp::expect_done). A household that hides photos shows no state of the past (`replay::catch_up`).
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::View;
 use kinfolio_environment::activity::idle;
@@ -20,20 +20,28 @@ use crate::projection::rebuilding::Progress;
 pub struct CatchingUp {
     /// The height that the catalogue has to reach. `None` once it has.
     goal: watch::Sender<Option<u64>>,
+    root: PathBuf,
 }
 
 impl CatchingUp {
     /// The state of the library in `root`, which opens with `view`.
     pub(crate) fn of(root: &Path, view: &View) -> Self {
-        let goal = kinfolio_node::joined_at(root).filter(|goal| view.height() < Some(*goal));
-        Self {
-            goal: watch::Sender::new(goal),
-        }
+        let catching_up = Self {
+            goal: watch::Sender::new(kinfolio_node::joined_at(root)),
+            root: root.to_owned(),
+        };
+        catching_up.note_shown(view.height().unwrap_or(0));
+        catching_up
+    }
+
+    /// The height at which this device has joined. `None` once it shows that.
+    pub(crate) fn goal(&self) -> Option<u64> {
+        *self.goal.borrow()
     }
 
     /// Whether this device is still catching up.
     pub fn is_under_way(&self) -> bool {
-        self.goal.borrow().is_some()
+        self.goal().is_some()
     }
 
     /// Checks that this device has caught up.
@@ -59,14 +67,19 @@ impl CatchingUp {
     /// Ends catching up if the catalogue, which now shows `height`, has reached its goal. The household's settings must
     /// be those of that height, because the workers begin at once.
     pub(crate) fn note_shown(&self, height: u64) {
-        self.goal
-            .send_if_modified(|goal| goal.take_if(|goal| *goal <= height).is_some());
+        let reach = |goal: &mut Option<u64>| goal.take_if(|goal| *goal <= height).is_some();
+        // The device may later follow a branch that is shorter, and must not wait for that height again.
+        if self.goal.send_if_modified(reach)
+            && let Err(error) = kinfolio_node::forget_joined_at(&self.root)
+        {
+            tracing::debug!(%error, "the next start notes that this device has caught up");
+        }
     }
 }
 
 /// How many blocks this device shows, and how many it has to show. `None` once it has caught up.
 pub fn progress(core: &Core) -> Option<Progress> {
-    let goal = (*core.projection().catching_up.goal.borrow())?;
+    let goal = core.projection().catching_up.goal()?;
     Some(Progress {
         done: core.projection().height(),
         of: goal.max(core.node().tip().height),

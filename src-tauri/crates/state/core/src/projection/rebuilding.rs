@@ -66,7 +66,8 @@ pub(crate) fn catch_up(
     let has_ended = &AtomicBool::new(false);
     thread::scope(|scope| {
         let mut follower = None;
-        let replayed = replay::catch_up(node, catalog, |replayed| {
+        let goal = kinfolio_node::joined_at(layout.root());
+        let replayed = replay::catch_up(node, catalog, goal, |replayed| {
             let of = node.tip().height;
             match replayed {
                 Replayed::UpTo(done) if done < of => {

@@ -1,7 +1,7 @@
 //! Applies the blocks of the chain to a catalogue. The blocks are read in steps of bounded size, so that replaying a
 //! ledger of many years needs little memory. Opening a library and each later update both use this.
 
-use kinfolio_catalog::{Catalog, FileHash};
+use kinfolio_catalog::{Catalog, FileHash, LibraryEdit, edits_by_device};
 use kinfolio_node::{Batch, Block, Node};
 
 use crate::error::{LibraryError, Result};
@@ -23,12 +23,21 @@ pub(crate) enum Replayed {
 
 /// Applies all blocks that `catalog` does not have yet, and reports the progress. Returns the photos that changed. That
 /// list is cut to one more than [`PHOTOS_NAMED_MAX`], which tells the caller that there were too many to name.
+///
+/// A device that has joined at the height `goal` must not show a photo that a later block hides. So it applies nothing
+/// before it has the blocks up to there, and if one of them hides a photo, it applies them all at once.
 pub(crate) fn catch_up(
     node: &Node,
     catalog: &Catalog,
+    goal: Option<u64>,
     mut report: impl FnMut(Replayed) -> Result<()>,
 ) -> Result<Vec<FileHash>> {
     let mut changed = Vec::new();
+    let first_commit = match goal.filter(|goal| catalog.height() < Some(*goal)) {
+        Some(goal) if node.tip().height < goal => return Ok(changed),
+        Some(goal) if hides_a_photo(node, goal)? => goal,
+        _ => 0,
+    };
     loop {
         let next = catalog.height().map_or(0, |height| height + 1);
         let mut blocks = next_blocks(node, next, node.tip().height)?;
@@ -41,7 +50,7 @@ pub(crate) fn catch_up(
         while !blocks.is_empty() {
             update.blocks(&std::mem::take(&mut blocks))?;
             report(Replayed::UpTo(update.next_height() - 1))?;
-            if !update.is_full() {
+            if !update.is_full() || update.next_height() <= first_commit {
                 blocks = next_blocks(node, update.next_height(), last)?;
             }
         }
@@ -49,6 +58,24 @@ pub(crate) fn catch_up(
         changed.truncate(PHOTOS_NAMED_MAX + 1);
         report(Replayed::Committed)?;
     }
+}
+
+/// Whether any edit up to the height `to` hides a photo.
+fn hides_a_photo(node: &Node, to: u64) -> Result<bool> {
+    let hides = |(_, edit)| match edit {
+        LibraryEdit::PhotoAdded(photo) => photo.hidden,
+        LibraryEdit::Change { change, .. } | LibraryEdit::Found { change, .. } => {
+            change.hidden == Some(true)
+        }
+        _ => false,
+    };
+    for height in 0..=to {
+        let block = node.block(height).map_err(LibraryError::Node)?;
+        if block.iter().flat_map(edits_by_device).any(hides) {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Reads blocks from the height `from` on, up to and including `to`, but no more than one step may hold.

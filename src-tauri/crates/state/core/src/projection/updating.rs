@@ -70,11 +70,12 @@ fn advance(core: &Core) -> Result<Vec<FileHash>> {
         node.acknowledge_new_history().map_err(LibraryError::Node)?;
     }
     let view = projection.view();
+    let goal = projection.catching_up.goal();
     // The usual case: nothing is pending, so only new blocks are applied.
     if view.pending_batches() == 0 && *node.watch_pending().borrow() == 0 {
         drop(view);
         projection.lacks_pending.store(false, Ordering::Release);
-        return catch_up(node, catalog, |replayed| match replayed {
+        return catch_up(node, catalog, goal, |replayed| match replayed {
             Replayed::UpTo(_) => Ok(()),
             Replayed::Committed => publish(core).and_then(|()| announce_photos_so_far(core)),
         });
@@ -103,6 +104,11 @@ fn advance(core: &Core) -> Result<Vec<FileHash>> {
     if !is_appended {
         // Drop all pending edits, apply the new blocks, and apply the pending edits again in their order.
         let all = waiting(Positions::new())?;
+        // A new device shows no blocks before it has them all, see `catch_up`.
+        if Some(all.height) < goal && Some(all.height) > view.height() {
+            projection.lacks_pending.store(true, Ordering::Release);
+            return Ok(Vec::new());
+        }
         update.drop_pending()?;
         while update.next_height() <= all.height {
             if core.tasks().closing().is_cancelled() {
