@@ -6,7 +6,7 @@ use harness::library::{Household, Node, ran};
 use serde_json::{Value, json};
 
 use crate::records::differences;
-use crate::situation::{Situation, connect_backup};
+use crate::situation::{FAMILY_FOLDER, Situation, connect_backup};
 
 /// What people see of a photo.
 const VALUES: &str = "name folder kind taken_at taken_precision taken_by_hand position place tags albums people \
@@ -79,10 +79,10 @@ fn expect_as_recorded(situation: Situation, stage: &str, today: &Value) {
 }
 
 #[track_caller]
-fn expect_no_faults(pc: &Household) {
+fn expect_no_faults_but(pc: &Household, is_expected: impl Fn(&Value) -> bool) {
     let verified = pc.run(["verify", "--deep", "--json"]).json();
     let mut faults = verified["faults"].as_array().unwrap().iter();
-    assert!(faults.all(|fault| fault["where"] == DELETED), "{verified}");
+    assert!(faults.all(is_expected), "{verified}");
 }
 
 /// Switches the PC on until it has done all that it does by itself, and checks it then.
@@ -91,13 +91,17 @@ fn runs_as_recorded(situation: Situation, stage: &str, pc: &Household) {
     house::advance(house::seconds(35));
     expect_as_recorded(situation, stage, &answers_of_node(situation, pc, &node));
     house::switch_off(node);
-    expect_no_faults(pc);
+    expect_no_faults_but(pc, |fault| fault["where"] == DELETED);
 }
 
 fn opens_and_reindexes(situation: Situation, library: &str) -> Household {
     let pc = situation.updated(library);
     expect_as_recorded(situation, library, &answers(situation, &pc));
-    expect_no_faults(&pc);
+    // The family's folders were unpacked elsewhere, and only a PC that runs searches for them.
+    let moved = format!("it was left in place at {FAMILY_FOLDER}/");
+    expect_no_faults_but(&pc, |fault| {
+        fault["detail"].as_str().unwrap().starts_with(&moved)
+    });
     pc.run(["reindex"]).succeeded();
     expect_as_recorded(situation, library, &answers(situation, &pc));
     pc

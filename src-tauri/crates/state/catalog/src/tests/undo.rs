@@ -64,9 +64,9 @@ fn undo_skips_a_field_that_a_later_edit_changed() {
     for base in [1, 2] {
         let mut chain = with_photo();
         chain.acts(1, 1, &[(2, change(&[id(1)], caption("mine")))]);
-        chain.acts(2, base, &[(2, change(&[id(1)], caption("yours")))]);
-        chain.acts(1, 2, &[(3, undo(1, 2))]);
-        check(&chain, "yours", 0, (0, 1));
+        chain.acts(2, base, &[(3, change(&[id(1)], caption("yours")))]);
+        chain.acts(1, 2, &[(4, undo(1, 2))]);
+        check(&chain, "yours", usize::from(base == 1), (0, 1));
     }
     // A change of another field of the same photo does not matter.
     let starred = PhotoChange {
