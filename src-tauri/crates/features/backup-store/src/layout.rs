@@ -30,7 +30,7 @@
 //! - `.kinfolio-chosen` and `kinfolio-lock` are empty files in a folder, and are never hidden. The first stands in for
 //!   the marker until the first write. Writers lock the second on a disk without hard links (`folder.rs`).
 //!
-//! A file whose name ends with `#` and a number is an unfinished write. Versions up to 0.3 neither write nor read
+//! A file whose name ends with `#` and a number is an unfinished write. Backups of versions up to 0.3 lack
 //! `README.txt`, the script, `spare/`, `forks/` and `ledger/<block>/`.
 
 use std::fmt;

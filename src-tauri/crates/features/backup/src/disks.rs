@@ -5,7 +5,7 @@
 //! must know what each disk holds. Otherwise a photo that is only on the absent disk would never be stored on the
 //! connected disk. So each disk has a marker file with an id, and a name of its own in the ledger:
 //!
-//! - The first disk has just the address as its name, as versions before 0.3 expect.
+//! - The first disk has just the address as its name.
 //! - Each further disk has the address, `#` and its id. A person adds it explicitly, unless it already holds this
 //!   household's ledger.
 //! - A disk that replaces the first disk gets that disk's name, because only this name lets a device drop an original.

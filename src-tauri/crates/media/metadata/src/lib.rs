@@ -106,7 +106,7 @@ pub struct Metadata {
     pub warnings: Vec<Message>,
     /// The [`READING_REVISION`] that read the file; 0 for the first released version.
     pub revision: u32,
-    /// `None` until the file is read, if a released version or a household with one has added it.
+    /// `None` until the file is read, if an earlier version has added it.
     pub contents: Option<Contents>,
 }
 

@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::CatalogError;
 use crate::state::EditPosition;
-use crate::versions::{Arrival, Lineage, Version, unless_left_out};
+use crate::versions::{Arrival, Lineage, Version};
 
 /// Most rows fit into this, so their buffer never has to grow.
 const ROW_BYTES_USUAL: usize = 1_024;
@@ -54,13 +54,7 @@ pub(super) struct PhotoRow {
     pub(super) annotations: Annotations,
     pub(super) version: Version,
     pub(super) lineage: Lineage,
-    /// How its picture lies in that of the first version, unless it has the same data. It stays the last field and is
-    /// left out if it is `None`, so that all other rows are those of version 0.4.
-    #[serde(
-        default,
-        skip_serializing_if = "Option::is_none",
-        deserialize_with = "unless_left_out"
-    )]
+    /// How its picture lies in that of the first version, unless it has the same data.
     pub(super) frame: Option<Frame>,
 }
 

@@ -9,7 +9,7 @@ use kinfolio_edits::merge::Stamp;
 use kinfolio_edits::payload::{LibraryEdit, PhotoChange};
 use kinfolio_edits::version::FileChange;
 use kinfolio_metadata::{FileValues, Metadata, Picture, Position, Taken, TakenSource, WallTime};
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Serialize};
 
 use crate::CatalogError;
 
@@ -79,14 +79,6 @@ impl Lineage {
         }
         metadata.position = self.position.unwrap_or(metadata.position);
     }
-}
-
-/// Decodes an optional value at the end of a row, which may also have ended before it.
-#[expect(clippy::unnecessary_wraps, reason = "serde calls it")]
-pub(super) fn unless_left_out<'de, D: Deserializer<'de>, T: Deserialize<'de>>(
-    row: D,
-) -> Result<Option<T>, D::Error> {
-    Ok(Option::deserialize(row).unwrap_or(None))
 }
 
 /// The change of a file in the payload of an edit, if it has one.

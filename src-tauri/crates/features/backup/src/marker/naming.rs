@@ -4,8 +4,8 @@
 //! the current path, a disk that turns from `E:` into `F:` would look like a new backup, and none of its copies would
 //! count.
 //!
-//! The address is the one at which the household has chosen the backup. Versions before 0.5 count only copies with such
-//! a name, and so does a PC that never sees the disk.
+//! The address is the one at which the household has chosen the backup. A PC that never sees the disk counts only
+//! copies with such a name.
 
 use kinfolio_backup_store::BackupStore;
 use kinfolio_core::backup_name::{address_of, disk_of};

@@ -156,7 +156,7 @@ impl Replay<'_> {
             if author.has_seen(&purge.by) {
                 return Ok(false);
             }
-            // This changes nothing that older devices show, so it holds at every level.
+            // This holds under all rules, because it only keeps an original from being deleted.
             for version in self.versions(id)? {
                 if let Some(purge) = &mut self.row_mut(&version)?.removal.purge {
                     purge.is_contested = true;

@@ -1,5 +1,4 @@
-//! Divides an edit of another branch of the history into what its copy does, and what is left out. The copy contains
-//! nothing else, so released versions apply the same.
+//! Divides an edit of another branch of the history into what its copy does, and what is left out.
 
 use bytes::Bytes;
 use kinfolio_edits::ids::FileHash;
