@@ -54,7 +54,9 @@ fn the_updated_pc_takes_nothing_from_the_other_one_and_asks_for_its_update() {
         json!(["warning", [{ "id": "unsure" }, { "id": "update_other", "name": "Laptop" }]])
     );
 
-    desktop.run(["tokens", "add", "Frame", "--scope", "read"]).succeeded();
+    desktop
+        .run(["tokens", "add", "Frame", "--scope", "read"])
+        .succeeded();
     for taking_away in [
         &["edit", "by-new.jpg", "--hide", "on", "--yes"][..],
         &["tokens", "revoke", "Frame", "--yes"],

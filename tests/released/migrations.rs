@@ -10,6 +10,7 @@ use harness::house::{self, days};
 use harness::library::{Household, ran};
 use harness::pictures::put;
 use harness::tools::project;
+use kinfolio_node::FORMAT_VERSION;
 use serde_json::{Value, json};
 use walkdir::WalkDir;
 
@@ -96,14 +97,14 @@ fn the_first_start_leaves_no_old_file_and_a_ledger_that_earlier_versions_refuse(
             left.find(|name| name == old || *name == format!("spare/{old}")),
             None
         );
-        assert_eq!(ledger_version(&home), 2);
+        assert_eq!(ledger_version(&home), FORMAT_VERSION);
     }
 }
 
 #[test]
 fn a_new_library_is_refused_by_earlier_versions_and_has_nothing_to_migrate() {
     let home = Household::found();
-    assert_eq!(ledger_version(&home), 2);
+    assert_eq!(ledger_version(&home), FORMAT_VERSION);
     let _node = home.serve();
     house::advance(days(1));
     assert_eq!(progress(&home)["unfinished"], json!([]));

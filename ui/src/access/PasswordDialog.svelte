@@ -1,6 +1,7 @@
 <script lang="ts">
   import { getConnection, getHousehold } from '../app/parts';
   import FormDialog from '../design/FormDialog.svelte';
+  import OlderDevices from '../household/OlderDevices.svelte';
   import { t } from '../i18n/i18n';
   import { reason } from './reason';
 
@@ -59,6 +60,7 @@
       bind:value={repeated}
     />
   </label>
+  <OlderDevices />
   {#snippet hint()}
     {differs ? t('access.password.differs') : t('access.password.hint', { min: CHARS_MIN })}
   {/snippet}

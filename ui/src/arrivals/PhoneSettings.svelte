@@ -4,6 +4,7 @@
   import { getConnection, getHousehold } from '../app/parts';
   import { Live } from '../backend/live.svelte';
   import { AsyncAction } from '../design/async-action.svelte';
+  import OlderDevices from '../household/OlderDevices.svelte';
   import { t, texts } from '../i18n/i18n';
   import FileGroup from '../import/FileGroup.svelte';
   import Row from '../settings/Row.svelte';
@@ -51,6 +52,7 @@
         checked={known.allowed}
         onchange={(event) => void allow(event)}
       />
+      {#snippet below()}<OlderDevices />{/snippet}
     </Row>
     {#if known.left_out_count}
       {@const { left_out: files, left_out_count: count } = known}

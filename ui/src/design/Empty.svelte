@@ -1,5 +1,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { getConnection } from '../app/parts';
+  import { t } from '../i18n/i18n';
   import Icon, { type IconName } from './Icon.svelte';
 
   interface Props {
@@ -11,12 +13,19 @@
   }
 
   const { testid, icon, title, children }: Props = $props();
+  const connection = getConnection();
 </script>
 
 <div class="empty" data-testid={testid}>
   <span class="sign"><Icon name={icon} size={36} /></span>
-  <h3 dir="auto">{title}</h3>
-  {@render children?.()}
+  <!-- A PC that is catching up cannot say that there are no albums, for example. -->
+  {#if connection.ledger?.proving}
+    <h3>{t('empty.catching_up')}</h3>
+    <p>{t('empty.catching_up.lead')}</p>
+  {:else}
+    <h3 dir="auto">{title}</h3>
+    {@render children?.()}
+  {/if}
 </div>
 
 <style>

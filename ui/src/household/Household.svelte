@@ -270,7 +270,8 @@
 
     {#if seesFolders}<FolderList may={isMember} />{/if}
 
-    {#if settings.shared && isAdmin}
+    <!-- A PC that is catching up would show the settings of long ago, such as that there is no backup. -->
+    {#if settings.shared && isAdmin && !ledger.proving}
       <SharedSettings
         shared={settings.shared}
         may={isMember}

@@ -19,4 +19,6 @@ it('says that the photos are coming while a new device catches up, instead of as
   await app.connection.check();
   expect(await screen.findByText('Your photos are on their way')).toBeTruthy();
   expect(screen.queryByTestId('choose-folder')).toBeNull();
+  app.browsing.show({ name: 'albums' });
+  expect((await screen.findByTestId('albums-empty')).textContent).toContain('on their way');
 });

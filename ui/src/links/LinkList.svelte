@@ -37,8 +37,9 @@
       </li>
     {/each}
   </ul>
-  <OlderDevices />
 {/if}
+<!-- It stays after the last link is revoked, because that link still works there. -->
+<OlderDevices />
 
 <style>
   li {

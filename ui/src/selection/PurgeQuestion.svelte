@@ -5,6 +5,7 @@
   import Icon from '../design/Icon.svelte';
   import { awayFrom } from '../household/copies';
   import { shortName } from '../household/device';
+  import OlderDevices from '../household/OlderDevices.svelte';
   import { t, texts } from '../i18n/i18n';
   import { placeholder } from '../timeline/placeholder';
   import { Purging } from '../trash/purging.svelte';
@@ -39,7 +40,11 @@
 
   const { count } = $derived(subject);
   /** Changes on these devices are not known here yet. */
-  const away = $derived(awayFrom(connection.ledger).map(({ name }) => texts.isolated(shortName(name, 60))));
+  const away = $derived(
+    awayFrom(connection.ledger)
+      .filter((member) => !member.outdated)
+      .map(({ name }) => texts.isolated(shortName(name, 60))),
+  );
   const last = $derived(purging.last.length);
   const ready = $derived(!purging.busy && (purging.stage === 'ask' || agreed));
 
@@ -63,6 +68,7 @@
         {t('purge.away', { count: away.length, names: texts.list(away, 'conjunction') })}
       </p>
     {/if}
+    <OlderDevices />
   {:else if purging.stage === 'looking'}
     <p role="status">{t('purge.looking', { looked: purging.looked, count })}</p>
     <progress max={count} value={purging.looked} aria-label={t('purge.looking.label')}></progress>

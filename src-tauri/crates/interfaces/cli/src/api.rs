@@ -81,7 +81,8 @@ impl Api {
         let begun = Instant::now();
         loop {
             match socket::connect(&path).await {
-                Ok(Some(_)) => {
+                Ok(Some(trial)) => {
+                    drop(trial);
                     let api = Self {
                         way: Connection::Socket(path),
                     };

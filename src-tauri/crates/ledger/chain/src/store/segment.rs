@@ -17,9 +17,9 @@ pub(crate) const FILE_HEAD_BYTES: usize = 20;
 
 const MAGIC: &[u8; 8] = b"KINFOLIO";
 
-/// The version of new files. Version 1 has the same records. The number differs so that the programs which know only
-/// version 1 refuse the library: see [`raise_version`].
-const VERSION: u32 = 2;
+/// The version of new files. The earlier ones have the same records. The number rises with each release, so that
+/// earlier programs refuse the library: see [`raise_version`].
+const VERSION: u32 = crate::FORMAT_VERSION as u32;
 
 /// Size of the units of a file that a crash may leave unwritten.
 const PAGE_BYTES: usize = 4096;

@@ -111,7 +111,7 @@ fn a_sealed_log_of_the_first_version_changes_only_in_its_head_when_its_version_i
     drop(store);
     let path = folder.path().join("00000000.log");
     let new = std::fs::read(&path).unwrap();
-    assert_eq!(new[8..12], 2_u32.to_le_bytes());
+    assert_eq!(new[8..12], u32::from(crate::FORMAT_VERSION).to_le_bytes());
 
     let mut old = new.clone();
     old[8] = 1;
