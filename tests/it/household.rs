@@ -162,9 +162,8 @@ fn used_or_altered_invitations_and_removed_devices_are_rejected() {
     assert!(second.join("library.toml").exists());
 }
 
-/// A new device has nothing but the ledger's first block until it meets another device.
 #[test]
-fn a_newcomer_says_that_it_is_catching_up_and_keeps_what_is_added_meanwhile() {
+fn a_newcomer_has_the_whole_library_even_if_the_inviter_goes_off_at_once() {
     let first = Household::found();
     let serving = first.serve();
     let folder = first.sample("photos", 8);
@@ -175,13 +174,8 @@ fn a_newcomer_says_that_it_is_catching_up_and_keeps_what_is_added_meanwhile() {
     let laptop = second.serve();
     house::settle();
     let ledger = laptop.client().get("/api/v1/ledger").json();
-    assert_eq!(ledger["photos"], 0, "{ledger}");
-    assert_eq!(ledger["proving"]["height"], 0, "{ledger}");
-    assert!(ledger["proving"]["of"].as_u64() > Some(0), "{ledger}");
-    assert_eq!(
-        ledger["summary"]["sentences"],
-        json!([{ "id": "counting" }, { "id": "catching_up", "count": 0 }])
-    );
+    assert_eq!(ledger["photos"], 8, "{ledger}");
+    assert!(ledger["proving"].is_null(), "{ledger}");
     let id = upload(&laptop.client(), "own.png", &small(&mut Prng::new(1)));
     let path = format!("/api/v1/photos/{id}");
     laptop.kill();
@@ -201,29 +195,12 @@ fn a_newcomer_says_that_it_is_catching_up_and_keeps_what_is_added_meanwhile() {
     }
 }
 
-/// The worker is held, so the whole ledger arrives before any of it is shown.
 #[test]
-fn a_newcomer_has_caught_up_only_when_it_shows_the_blocks_that_it_has() {
+fn a_command_right_after_joining_sees_the_whole_library() {
     let first = Household::found();
     let serving = first.serve();
     upload(&serving.client(), "a.png", &small(&mut Prng::new(1)));
     let second = first.joined("Laptop");
     house::switch_off(serving);
-    let laptop = second.serve();
-    house::settle();
-    laptop.hold("CatalogFollower");
-    let _serving = first.serve();
-    house::settle();
-    let ledger = laptop.client().get("/api/v1/ledger").json();
-    assert!(ledger["height"].as_u64() > Some(0), "{ledger}");
-    assert_eq!(
-        ledger["proving"],
-        json!({ "height": 0, "of": ledger["height"] })
-    );
-
-    laptop.release("CatalogFollower");
-    house::settle();
-    let ledger = laptop.client().get("/api/v1/ledger").json();
-    assert!(ledger["proving"].is_null(), "{ledger}");
-    assert_eq!(ledger["photos"], 1);
+    second.finds("a.png", 1);
 }

@@ -48,6 +48,12 @@ fn the_updated_pc_takes_nothing_from_the_other_one_and_asks_for_its_update() {
             "shared.jpg"
         ]
     );
+    // An older program refuses to restore a backup whose first segment has a later format.
+    let first = desktop.folder("saved/backup/ledger/00000000000000000000");
+    assert_eq!(
+        std::fs::read(first).unwrap()[8],
+        kinfolio_node::FORMAT_VERSION
+    );
     let summary = &desktop.json(["status"])["summary"];
     assert_eq!(
         json!([summary["tone"], summary["sentences"]]),

@@ -77,6 +77,19 @@ fn nothing_relies_on_the_past_that_a_new_device_is_replaying() {
         .send("POST", "/api/v1/purge", &purge)
         .is_problem(503, "catching_up");
 
+    for command in [
+        &["edit", &hidden, "--add-tag", "new"][..],
+        &["recovery-key", "--replace", "--yes"],
+        &["devices", "recover", "--yes"],
+        &["export", "--to", scans.to_str().unwrap()],
+    ] {
+        let said = laptop.run(command).exited(1).stderr;
+        assert!(
+            said.contains("still getting the household's library"),
+            "{said}"
+        );
+    }
+
     let _at_pc = pc.serve();
     house::advance(minutes(5));
     assert_eq!(answers(), [404, 401, 200]);

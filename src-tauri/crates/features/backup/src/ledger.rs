@@ -17,6 +17,7 @@
 //! an hour. If that segment is missing, it reports the loss and writes the end again. `ledger_files` notices that other
 //! segments are missing, and `rehearsal`, the test that a restore would work, reads and repairs them.
 
+mod first_segment;
 mod forks;
 mod next_segment;
 #[cfg(test)]
@@ -321,6 +322,12 @@ async fn store_ranges(
         None => {
             store.reach().await.map_err(store_error)?;
             probe(backup, store).await?;
+            // A backup that refuses to replace a file, such as a locked bucket, must go on working.
+            if backup.belongs()
+                && let Err(error) = first_segment::raise_format(store).await
+            {
+                tracing::info!(%error, "an older version of Kinfolio could still restore this backup");
+            }
             let epochs = backup.node().branches();
             let is_left = |branch: &_| ranges.iter().all(|range| range.branch != Some(*branch));
             let left = saved_branch(backup, store).filter(is_left);

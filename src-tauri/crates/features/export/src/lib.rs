@@ -308,6 +308,7 @@ impl Exports {
 /// # Errors
 /// The query is invalid, or the folder cannot be created.
 pub async fn start(exporter: &Exporter, request: Request) -> Result<Job> {
+    exporter.projection().catching_up.expect_done()?;
     let is_for_family = request.purpose.keeps().details;
     let leaving = hidden::exporter_for(exporter, &request.photos, is_for_family)?;
     let to = request.to.clone();

@@ -57,7 +57,7 @@ impl Files for FileProvider {
             FileKind::Preview1080 => provider.preview(id, PreviewSize::Large, offset).boxed(),
             FileKind::Video => provider.video(id, offset).boxed(),
 
-            FileKind::BundleList | FileKind::Bundle => {
+            FileKind::Blocks | FileKind::BundleList | FileKind::Bundle => {
                 provider.served.bundles.serve(file, offset).boxed()
             }
             FileKind::Findings | FileKind::Secrets | FileKind::Model => {

@@ -11,6 +11,7 @@
 //! only one device joins with it, because the change contains the invitation's id.
 
 mod comparison;
+mod download;
 mod invitations;
 mod join;
 mod nearby;

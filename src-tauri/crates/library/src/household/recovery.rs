@@ -25,6 +25,7 @@ const LATER_LOOK: Duration = Duration::from_millis(2500);
 /// # Errors
 /// Another household is named, a majority is reachable, or the ledger cannot write.
 pub async fn recover(library: &Library, named: Option<&str>) -> Result<Recovered> {
+    library.core().projection().catching_up.expect_done()?;
     let household = status(library.core()).household;
     if named.is_some_and(|named| named.trim() != household) {
         return Err(HouseholdError::OtherHousehold { household }.into());

@@ -97,6 +97,7 @@ pub async fn remove_device(
     device: DeviceId,
     reason: Reason,
 ) -> Result<(CommitState, Revoked)> {
+    library.core().projection().catching_up.expect_done()?;
     let _removing = library.inner.removing.lock().await;
     let now = status(library.core());
     let is_here = device == library.core().device();

@@ -245,6 +245,7 @@ pub fn next_key(library: &Library) -> Result<RecoveryKey> {
 }
 
 fn prepare(library: &Library) -> Result<(RecoveryKey, Change)> {
+    library.core().projection().catching_up.expect_done()?;
     // First, so that the record is void if a device joins or leaves after the checks.
     let next = library.core().node().next_recovery_key();
     let next = next.map_err(|error| node_error(library.core().layout().root(), error))?;

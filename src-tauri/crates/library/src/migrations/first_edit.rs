@@ -2,7 +2,7 @@
 //!
 //! - It tells the other updated devices that this one needs no update, even if they are never on together.
 //! - It reaches the backup in a bundle or segment that older devices cannot read. They then ask for their update, and
-//!   delete no original there.
+//!   from 0.3 on they delete no original there.
 //! - It ends the feature levels of the formats 1 to 5 (`catalog/replay/levels.rs`).
 
 use kinfolio_backup::restore;

@@ -1,8 +1,8 @@
 //! Finds the members whose bundles wait until they are updated.
 //!
 //! Devices of different versions refuse each other, and the backup is no way around that. An older device cannot read
-//! today's bundles and segments, and deletes no original while it sees one. This module is the other direction: its
-//! edits stay in the backup, where a restore or its removal still finds them.
+//! today's bundles and segments, and from 0.3 on it deletes no original while it sees one.
+//! This module is the other direction: its edits stay in the backup, where a restore or its removal still finds them.
 
 use std::collections::BTreeMap;
 

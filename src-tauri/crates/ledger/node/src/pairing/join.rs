@@ -1,5 +1,5 @@
 //! The new device's side of `pairing`: it creates its key, asks the inviting device to let it join, and saves what it
-//! receives. The result is a ledger with only the founding block. The node fetches the other blocks once it is opened.
+//! receives. The result is a ledger with the founding block, and [`Newcomer::download_ledger`] adds the others.
 //!
 //! Every interrupted step can be repeated with the same invitation: the key is created first and kept, and the ledger
 //! is written last.
@@ -12,7 +12,7 @@ use kinfolio_chain::ChainState;
 use kinfolio_chain::config::device_id;
 use kinfolio_chain::store::Record;
 use kinfolio_transport::{
-    Contact, Identity, JoinError, JoinRefused, JoinRequest, Protocol, Welcome,
+    Contact, FileRef, Identity, JoinError, JoinRefused, JoinRequest, Protocol, Welcome,
 };
 
 use super::comparison::Ends;
@@ -152,6 +152,15 @@ impl Newcomer {
             answer = self.ask(&tls, &unconfirmed) => return Err(answer.err().unwrap_or(NodeError::NotInviting)),
         }
         self.save_welcome(self.ask(&tls, &self.request).await?)
+    }
+
+    /// Adds the household's blocks to the ledger of a device that has just joined. The inviting device serves them as
+    /// `file`.
+    ///
+    /// # Errors
+    /// If the download fails. The node then fetches the missing blocks once it is opened.
+    pub async fn download_ledger(&self, file: FileRef) -> Result<(), NodeError> {
+        super::download::download(&self.root, &self.inviter, file).await
     }
 
     /// Sends `request` until the answer is something other than "ask again".

@@ -34,6 +34,8 @@ pub enum FileKind {
     Video = 9,
     /// The file of a model for recognition. The id is its hash.
     Model = 10,
+    /// Some blocks of the ledger, for a device that is joining. The offset is the height of the first.
+    Blocks = 11,
 }
 
 impl FileKind {
@@ -49,6 +51,7 @@ impl FileKind {
             Self::BundleList,
             Self::Bundle,
             Self::Model,
+            Self::Blocks,
         ]
         .into_iter()
         .find(|kind| *kind as u32 == file.kind)

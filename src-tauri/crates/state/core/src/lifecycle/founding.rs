@@ -22,6 +22,7 @@ use crate::folder::files::{lock, write_durably};
 use crate::folder::layout::Layout;
 use crate::folder::permissions::{LINK_CHECK, check_file_system};
 use crate::folder::token::Token;
+use crate::household::peers::FileKind;
 
 /// Longest name of a household or a device, in characters.
 const NAME_CHARS_MAX: usize = 100;
@@ -154,6 +155,10 @@ impl Joining {
         let mark = layout.joining();
         write_durably(&mark, text.as_bytes())?;
         make_library(layout, &mark)?;
+        let blocks = FileKind::Blocks.file([0; 32]);
+        if let Err(error) = self.newcomer.download_ledger(blocks).await {
+            tracing::warn!(%error, "the household's photos will appear once this device meets another one");
+        }
         Ok(Some(joined))
     }
 }

@@ -88,7 +88,7 @@ pub struct CoreParts {
     /// Reports of this device that the ledger may still lack. They count from the start of the first task.
     pub unrecorded_reports: Vec<Report>,
     index: Index,
-    /// Whether this device has joined the household, and is downloading the ledger.
+    /// Whether this device has joined the household, and has not shown all of its ledger yet.
     is_new: bool,
     /// Whether this process connects to other devices.
     is_node: bool,
@@ -163,7 +163,7 @@ impl Locked {
             }
         };
         let node = node.map_err(|error| node_error(root, error))?;
-        let is_new = is_node && Some(node.tip().height) < kinfolio_node::joined_at(root);
+        let is_new = is_node && kinfolio_node::joined_at(root).is_some();
         self.served.bundles.start(&node);
         if let Some(permission) = permission {
             node.set_restore_permission(permission);

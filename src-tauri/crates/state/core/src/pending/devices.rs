@@ -9,8 +9,8 @@ use std::time::Duration;
 use bytes::Bytes;
 use futures_util::{StreamExt, stream};
 use kinfolio_node::{
-    BUNDLE_BYTES_MAX, DeviceId, EditRange, FileRef, FileRefused, Height, Holding, Intake, Node,
-    OpenedFile,
+    BUNDLE_BYTES_MAX, DeviceId, EditRange, Excerpt, FileRef, FileRefused, Height, Holding, Intake,
+    Node, OpenedFile,
 };
 
 use super::{Finding, Source, encode, take};
@@ -18,6 +18,7 @@ use crate::Core;
 use crate::error::{LibraryError, Result};
 use crate::gate::Gate;
 use crate::household::peers::{FileKind, read_whole, within_reach};
+use crate::projection::replay::next_blocks;
 use crate::projection::updating;
 use crate::tasks::power::Work;
 use crate::tasks::worker::{Errors, Next, Trigger, Worker};
@@ -34,7 +35,7 @@ const ANSWER_BYTES_MAX: u64 = BUNDLE_BYTES_MAX as u64;
 /// Most bytes that are sent in one piece.
 const PIECE_BYTES: usize = 256 << 10;
 
-/// Serves this device's pending edits, and those that it carries.
+/// Serves this device's pending edits and those that it carries, and the blocks for a device that is joining.
 #[derive(Default)]
 pub struct Offer(OnceLock<Box<dyn Fn() -> Option<Node> + Send + Sync>>);
 
@@ -44,8 +45,7 @@ impl Offer {
         self.0.get_or_init(|| Box::new(node.weak()));
     }
 
-    /// Answers another device's request. For [`FileKind::BundleList`] the answer is the chain's height and the ranges
-    /// of all bundles. Otherwise it is the bundle of the author in `file` that begins at the edit `start`.
+    /// Answers another device's request.
     pub async fn serve(
         self: Arc<Self>,
         file: FileRef,
@@ -56,24 +56,9 @@ impl Offer {
             .get()
             .and_then(|node| node())
             .ok_or(FileRefused::NotHere)?;
-        let plans = node
-            .bundles(|_| true)
-            .await
-            .map_err(|_| FileRefused::NotHere)?;
-        let bytes = if FileKind::of(file) == Some(FileKind::BundleList) {
-            let ranges = plans.iter().flat_map(|plan| plan.range.to_bytes());
-            node.tip()
-                .height
-                .to_be_bytes()
-                .into_iter()
-                .chain(ranges)
-                .collect()
-        } else {
-            let plan = plans
-                .into_iter()
-                .find(|plan| (file_of(plan.range).id, plan.range.start) == (file.id, start));
-            let encoded = encode(&node, plan.ok_or(FileRefused::NotHere)?).await;
-            encoded.map_err(|error| FileRefused::Unreadable(error.to_string()))?
+        let bytes = match FileKind::of(file) {
+            Some(FileKind::Blocks) => blocks(node, start).await?,
+            _ => bundles(&node, file, start).await?,
         };
         let pieces: Vec<_> = bytes
             .chunks(PIECE_BYTES)
@@ -84,6 +69,37 @@ impl Offer {
             pieces: stream::iter(pieces).boxed(),
         })
     }
+}
+
+/// The blocks from the height `start` on, as many as one step of a replay has.
+async fn blocks(node: Node, start: Height) -> Result<Bytes, FileRefused> {
+    let read = tokio::task::spawn_blocking(move || {
+        let blocks = next_blocks(&node, start, node.tip().height).ok()?;
+        let blocks = blocks.into_iter().map(Arc::new).collect();
+        Some(
+            Excerpt::new(node.status().household_id, blocks)?
+                .encode()
+                .into(),
+        )
+    });
+    read.await.ok().flatten().ok_or(FileRefused::NotHere)
+}
+
+/// For [`FileKind::BundleList`], the chain's height and the ranges of all bundles. Otherwise the bundle of the author
+/// in `file` that begins at the edit `start`.
+async fn bundles(node: &Node, file: FileRef, start: u64) -> Result<Bytes, FileRefused> {
+    let plans = node.bundles(|_| true).await;
+    let plans = plans.map_err(|_| FileRefused::NotHere)?;
+    if FileKind::of(file) == Some(FileKind::BundleList) {
+        let ranges = plans.iter().flat_map(|plan| plan.range.to_bytes());
+        let height = node.tip().height.to_be_bytes();
+        return Ok(height.into_iter().chain(ranges).collect());
+    }
+    let plan = plans
+        .into_iter()
+        .find(|plan| (file_of(plan.range).id, plan.range.start) == (file.id, start));
+    let encoded = encode(node, plan.ok_or(FileRefused::NotHere)?).await;
+    encoded.map_err(|error| FileRefused::Unreadable(error.to_string()))
 }
 
 /// The file under which the bundles of a range's author are requested.

@@ -40,12 +40,16 @@ pub(crate) fn catch_up(
     };
     loop {
         let next = catalog.height().map_or(0, |height| height + 1);
-        let mut blocks = next_blocks(node, next, node.tip().height)?;
+        // Blocks that come later wait for the next transaction, so that this one is shown soon.
+        let mut last = node.tip().height;
+        if goal.is_some() {
+            // A person is waiting for the first photos, so the first transactions are small.
+            last = last.min(first_commit.max(4 * next));
+        }
+        let mut blocks = next_blocks(node, next, last)?;
         if blocks.is_empty() {
             return Ok(changed);
         }
-        // Blocks that come later wait for the next transaction, so that this one is shown soon.
-        let last = node.tip().height;
         let mut update = catalog.update()?;
         while !blocks.is_empty() {
             update.blocks(&std::mem::take(&mut blocks))?;

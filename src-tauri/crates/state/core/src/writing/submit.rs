@@ -117,8 +117,7 @@ pub async fn send_for(
     // An edit claims that its author has seen the whole chain, so the gate of a new device must see those links too.
     if let Some(goal) = core.projection().catching_up.goal() {
         let tip = core.node().tip().height;
-        // Only a part of the ledger is here, and that is not shown until the rest has arrived.
-        if tip < goal && tip > core.projection().height() {
+        if tip < goal {
             return Err(LibraryError::CatchingUp);
         }
         let shown = core.projection().wait_until_shown(tip).await;
