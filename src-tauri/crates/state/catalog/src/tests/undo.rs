@@ -60,13 +60,13 @@ fn undo_restores_the_previous_value() {
 fn undo_skips_a_field_that_a_later_edit_changed() {
     let mut chain = with_photo();
     chain.acts(1, 1, &[(2, change(&[id(1)], caption("mine")))]);
-    // Whether or not that writer had seen the edit.
-    for base in [1, 2] {
+    // If that writer had not seen the edit, its value is still there as a conflict, and the undo removes that.
+    for (base, outcome) in [(1, (1, 0)), (2, (0, 1))] {
         let mut chain = with_photo();
         chain.acts(1, 1, &[(2, change(&[id(1)], caption("mine")))]);
         chain.acts(2, base, &[(3, change(&[id(1)], caption("yours")))]);
         chain.acts(1, 2, &[(4, undo(1, 2))]);
-        check(&chain, "yours", usize::from(base == 1), (0, 1));
+        check(&chain, "yours", 0, outcome);
     }
     // A change of another field of the same photo does not matter.
     let starred = PhotoChange {
