@@ -1,4 +1,4 @@
-import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
@@ -68,7 +68,8 @@ describe('the access settings', () => {
     ]);
     await openSettings(backend);
     await click('revoke-token');
-    expect((await screen.findByTestId('older-devices')).textContent).toContain('still allows access');
+    const question = within(await screen.findByRole('dialog'));
+    expect(question.getByTestId('older-devices').textContent).toContain('still allows access');
   });
 
   it('take a password only if it was typed twice', async () => {
