@@ -1,6 +1,8 @@
 //! Each saved household opens, reindexes and restores with the answers that version 0.5 has given about it.
 //! `situations/README.md` describes the households and the answers.
 
+use std::fs;
+
 use harness::house;
 use harness::library::{Household, Node, ran};
 use serde_json::{Value, json};
@@ -108,7 +110,14 @@ fn opens_and_reindexes(situation: Situation, library: &str) -> Household {
 }
 
 fn opens_and_runs(situation: Situation) {
-    let pc = opens_and_reindexes(situation, "library");
+    let pc = opens_and_reindexes(situation, "library").with_drives();
+    // A PC searches for moved folders in its home folder.
+    for name in ["Archive", "Photos", "Pictures"] {
+        let saved = pc.folder("saved").join(name);
+        if saved.exists() {
+            fs::rename(saved, pc.folder("home").join(name)).unwrap();
+        }
+    }
     runs_as_recorded(situation, "running", &pc);
     if situation.json("answers.json").get("laptop").is_some() {
         opens_and_reindexes(situation, "laptop");
