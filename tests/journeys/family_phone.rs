@@ -188,6 +188,8 @@ fn one_code_opens_the_app_at_whichever_pc_is_on_until_it_is_revoked() -> Result<
 
     let window = &second.0.page;
     until_said(window, "phone-card", "Last sent photos")?;
+    // This warning is taller than "All photos are safe". It moves the cards down, so a click before it can miss.
+    until_said(window, "household-state", "1 photo is only on this PC")?;
     window.picture("family-listed")?;
     click(window, "phone-menu")?;
     click(window, "phones-revoke")?;
