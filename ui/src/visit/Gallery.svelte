@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { onMount } from 'svelte';
   import Icon from '../design/Icon.svelte';
   import Download from './Download.svelte';
   import Lightbox from './Lightbox.svelte';
@@ -11,11 +12,23 @@
   let opened = $state.raw<{ first: number; plays: boolean } | null>(null);
   let input = $state<HTMLInputElement>();
 
+  onMount(() => {
+    const refreshing = setInterval(refresh, visit.refreshMs);
+    return () => clearInterval(refreshing);
+  });
+
+  /** A page in the background asks nothing, and catches up when the visitor returns to it. */
+  function refresh() {
+    if (document.visibilityState === 'visible') void visit.refresh();
+  }
+
   function add({ currentTarget }: { currentTarget: HTMLInputElement }) {
     void visit.adding?.add([...(currentTarget.files ?? [])]);
     currentTarget.value = '';
   }
 </script>
+
+<svelte:document onvisibilitychange={refresh} />
 
 <header>
   <div>
@@ -55,6 +68,10 @@
 <div class="notes" role="status" data-testid="visit-notes">
   {#if visit.note}<p>{visit.note}</p>{/if}
   {#each visit.faults as fault, at (at)}<p class="fault">{fault}</p>{/each}
+  {#if visit.downloadRest}
+    <Download testid="visit-download-rest" label={t('download.rest')} from={visit.downloadRest} />
+  {/if}
+  {#if visit.isIncomplete}<p class="fault">{t('incomplete')}</p>{/if}
   {#if visit.photos.length === 0}<p>{t('empty')}</p>{/if}
 </div>
 <ul>
@@ -91,6 +108,9 @@
   }
 
   .notes {
+    display: grid;
+    justify-items: start;
+    gap: var(--space-2);
     padding: 0 var(--gutter);
     overflow-wrap: anywhere;
   }

@@ -1,17 +1,20 @@
 /** A visitor's view of a link in a cloud. The page has the encrypted list, and its address has the key. */
-import { downloadZip } from 'client-zip';
 import { SvelteMap } from 'svelte/reactivity';
 import type { SharedPhoto } from '../backend/types';
 import { save } from '../export/download';
+import { downloadAll, Refused, Withdrawn } from './cloud-download';
 import { decrypt, keyOf } from './decrypt';
 import type { Phase, SharedAlbum, Version } from './shared-album';
 import { t } from './texts';
 
-/** A ZIP is put together in the browser, so a large album is downloaded as several. */
-const ZIP_BYTES_MAX = 300e6;
-
 /** The longest edge of a preview. A smaller window does not need the copy, which is twenty times as large. */
 const PREVIEW_PX = 1080;
+
+/** A photo that is this many times as long as it is high has a narrow preview, and people enlarge it on any screen. */
+const PANORAMA_RATIO = 2;
+
+/** Signatures and the header `Date` count whole seconds, so a link can end a little before its time. */
+const DATE_PRECISION_MS = 5000;
 
 interface List {
   title: string;
@@ -31,9 +34,6 @@ type Details = Pick<SharedPhoto, 'caption' | 'taken_at' | 'taken_precision'> & {
 
 type FileKind = 'preview' | 'copy';
 
-/** The cloud refuses a file: it was deleted, or the link has ended. */
-class Withdrawn extends Error {}
-
 export class CloudVisit implements SharedAlbum {
   phase = $state<Phase>('loading');
   title = $state('');
@@ -43,6 +43,14 @@ export class CloudVisit implements SharedAlbum {
   note = $state<string | null>(null);
   faults = $state.raw<readonly string[]>([]);
 
+  /** Providers charge for each request, or allow only so many a day. */
+  readonly refreshMs = 300_000;
+
+  /** The photos that the last download of all could not get. */
+  private missing = $state.raw<readonly SharedPhoto[]>([]);
+  /** The names of files, as far as their previews have arrived. */
+  private readonly names = new Map<string, string>();
+  private refreshing: Promise<void> | null = null;
   private readonly fragment: string;
   private readonly encryptedList: string;
   private key: CryptoKey | null = null;
@@ -53,6 +61,16 @@ export class CloudVisit implements SharedAlbum {
   constructor(fragment: string, encryptedList: string) {
     this.fragment = fragment;
     this.encryptedList = encryptedList;
+  }
+
+  get isIncomplete(): boolean {
+    return [...this.urls.values()].includes(null);
+  }
+
+  get downloadRest(): (() => void) | undefined {
+    return this.missing.length > 0
+      ? () => void this.downloading(() => this.saveAll(this.missing))
+      : undefined;
   }
 
   async open(): Promise<void> {
@@ -75,8 +93,10 @@ export class CloudVisit implements SharedAlbum {
     this.phase = 'open';
   }
 
-  /** The list never changes. A file that is refused removes its photo. */
-  async refresh(): Promise<void> {}
+  /** The list never changes, so this only asks whether the cloud still has the page. Callers share one request. */
+  refresh(): Promise<void> {
+    return (this.refreshing ??= this.askForPage().finally(() => (this.refreshing = null)));
+  }
 
   url(photo: SharedPhoto, version: Version): string | null | undefined {
     return this.urls.get(`${photo.id} ${kindOf(photo, version)}`);
@@ -96,7 +116,7 @@ export class CloudVisit implements SharedAlbum {
           : this.previewOf(photo, signal).then(({ picture }) => picture);
       loading.then(
         (file) => signal.aborted || this.urls.set(name, URL.createObjectURL(file)),
-        () => signal.aborted || this.urls.set(name, null),
+        (error) => signal.aborted || error instanceof Withdrawn || this.urls.set(name, null),
       );
     }
     return () => {
@@ -110,20 +130,21 @@ export class CloudVisit implements SharedAlbum {
   }
 
   download(photo?: SharedPhoto): () => void {
-    return async () => {
-      if (this.note !== null) return;
-      this.faults = [];
-      this.note = t('downloading');
-      try {
-        if (photo) {
-          const file = await this.fileOf(photo);
-          save(file, file.name);
-        } else await this.downloadAll();
-      } catch {
-        this.faults = [t('download.failed')];
-      }
-      this.note = null;
-    };
+    return () => void this.downloading(() => (photo ? this.saveOne(photo) : this.saveAll([...this.photos])));
+  }
+
+  private async askForPage(): Promise<void> {
+    const request = { headers: { range: 'bytes=0-0' }, cache: 'no-store', credentials: 'omit' } as const;
+    const response = await fetch(location.href, request).catch(() => null);
+    if (response?.ok) await response.body?.cancel();
+    else if (this.hasExpired(response)) this.phase = 'expired';
+    else if (response?.status === 404) this.phase = 'gone';
+  }
+
+  /** The cloud's clock decides, because the visitor's may be wrong. Without an answer, there is only the latter. */
+  private hasExpired(response: Response | null): boolean {
+    const now = Date.parse(response?.headers.get('date') ?? '') || Date.now();
+    return now >= Date.parse(this.expiresAt) - DATE_PRECISION_MS;
   }
 
   private async readList(): Promise<List | null> {
@@ -133,29 +154,44 @@ export class CloudVisit implements SharedAlbum {
     return list && (JSON.parse(await list.text()) as List);
   }
 
-  private async downloadAll(): Promise<void> {
-    const all = [...this.photos];
-    let files: File[] = [];
-    let part = 1;
-    for (const [at, photo] of all.entries()) {
-      this.note = t('downloading.all', { done: at + 1, all: all.length });
-      try {
-        files.push(await this.fileOf(photo));
-      } catch (error) {
-        if (!(error instanceof Withdrawn)) throw error;
-      }
-      const isLast = at === all.length - 1;
-      if (files.length === 0 || (!isLast && files.reduce((sum, { size }) => sum + size, 0) < ZIP_BYTES_MAX))
-        continue;
-      const number = part === 1 && isLast ? '' : ` ${part}`;
-      save(await downloadZip(files).blob(), `${this.title || 'Kinfolio'}${number}.zip`);
-      files = [];
-      part += 1;
+  /** Runs one download at a time. */
+  private async downloading(download: () => Promise<void>): Promise<void> {
+    if (this.note !== null) return;
+    this.faults = [];
+    this.note = t('downloading');
+    try {
+      await download();
+    } catch (error) {
+      if (error instanceof Withdrawn) this.faults = [t('download.withdrawn', { count: 1 })];
+      else this.faults = [t(error instanceof Refused ? 'download.refused' : 'download.failed')];
     }
+    this.note = null;
+  }
+
+  private async saveOne(photo: SharedPhoto): Promise<void> {
+    const file = await this.fileOf(photo);
+    save(file, file.name);
+  }
+
+  private async saveAll(photos: readonly SharedPhoto[]): Promise<void> {
+    this.missing = [];
+    const { failed, faults } = await downloadAll(photos, {
+      title: this.title || 'Kinfolio',
+      fileOf: (photo) => this.fileOf(photo),
+      nameOf: ({ id }) =>
+        this.names.get(id) ??
+        t('photo.number', { number: this.photos.findIndex((one) => one.id === id) + 1 }),
+      goesOn: (done) => {
+        this.note = t('downloading.all', { done: done + 1, all: photos.length });
+        return this.phase === 'open';
+      },
+    });
+    [this.missing, this.faults] = [failed, faults];
   }
 
   private async fileOf(photo: SharedPhoto): Promise<File> {
-    const [{ name }, copy] = await Promise.all([this.previewOf(photo), this.copyOf(photo)]);
+    const name = this.names.get(photo.id) ?? (await this.previewOf(photo)).name;
+    const copy = await this.copyOf(photo);
     return new File([copy], name, { type: copy.type });
   }
 
@@ -167,6 +203,7 @@ export class CloudVisit implements SharedAlbum {
     const end = bytes.indexOf('\n'.charCodeAt(0));
     const { name, ...details } = JSON.parse(new TextDecoder().decode(bytes.subarray(0, end))) as Details;
     Object.assign(photo, details);
+    this.names.set(photo.id, name);
     return { name, picture: new Blob([bytes.subarray(end + 1)], { type: 'image/jpeg' }) };
   }
 
@@ -179,22 +216,22 @@ export class CloudVisit implements SharedAlbum {
     const entry = this.entries.get(id);
     if (!entry || !this.key) throw new Withdrawn();
     const response = await fetch(entry[kind], { signal, credentials: 'omit' });
-    if (response.status === 403 || response.status === 404) {
-      this.withdraw(id);
+    // Only 404 means that a file is deleted. Providers also answer 403 when a limit is reached or a bill is unpaid.
+    if (response.status === 404) {
+      this.photos = this.photos.filter((photo) => photo.id !== id);
+      await this.refresh();
       throw new Withdrawn();
     }
-    if (!response.ok || !response.body) throw new Error(String(response.status));
+    if (!response.ok || !response.body) {
+      if (this.hasExpired(response)) this.phase = 'expired';
+      throw new Refused(String(response.status));
+    }
     return decrypt(this.key, 2 * entry.position + (kind === 'preview' ? 1 : 2), response.body);
-  }
-
-  private withdraw(id: string): void {
-    this.photos = this.photos.filter((photo) => photo.id !== id);
-    if (Date.now() >= Date.parse(this.expiresAt)) this.phase = 'expired';
-    else if (this.photos.length === 0) this.phase = 'gone';
   }
 }
 
-function kindOf({ kind }: SharedPhoto, version: Version): FileKind {
+function kindOf({ kind, width, height }: SharedPhoto, version: Version): FileKind {
   const isLarge = Math.max(innerWidth, innerHeight) > PREVIEW_PX;
-  return version === 'screen' && (kind === 'video' || isLarge) ? 'copy' : 'preview';
+  const isPanorama = Math.max(width, height) >= PANORAMA_RATIO * Math.min(width, height);
+  return version === 'screen' && (kind === 'video' || isLarge || isPanorama) ? 'copy' : 'preview';
 }

@@ -1,8 +1,8 @@
-/** Decrypts the files of a link in a cloud. `library/src/cloud_links/encryption.rs` describes the format. */
+/** Decrypts the files of a link in a cloud. `cloud_links/encryption.rs` describes the format. */
 
 const CHUNK_BYTES = (1 << 20) + 16;
 
-/** The key after the `#`. A messenger may have added a full stop or a bracket. Null if a part of it is missing. */
+/** The key after the `#`. A messenger may have added a full stop or `?fbclid=…`. Null if a part of it is missing. */
 export async function keyOf(fragment: string): Promise<CryptoKey | null> {
   const pairs = /^[\da-f]{32}/i.exec(fragment)?.[0].match(/../g);
   if (!pairs) return null;

@@ -17,11 +17,17 @@ export interface SharedAlbum {
   /** What is going on, and what went wrong. */
   readonly note: string | null;
   readonly faults: readonly string[];
+  /** Whether pictures on the screen could not be loaded, although they are still shared. */
+  readonly isIncomplete?: boolean;
+  /** Present if the last download has left out photos that another try could get. */
+  readonly downloadRest?: () => void;
+  /** How often an open page calls `refresh`. */
+  readonly refreshMs: number;
   /** Present if visitors may add photos. */
   readonly adding?: { isBusy: boolean; add: (files: readonly File[]) => Promise<void> };
 
   open(password?: string): Promise<void>;
-  /** Called when a picture has failed. If the link has ended in the meantime, the page says so. */
+  /** Called now and then, and when a picture has failed. If the link has ended in the meantime, the page says so. */
   refresh(): Promise<void>;
 
   /** Undefined until the file is loaded. Null if that has failed. */

@@ -36,14 +36,17 @@ export class VisitState implements SharedAlbum {
   /** Why files were not added. */
   faults = $state.raw<readonly string[]>([]);
 
+  readonly refreshMs = 60_000;
+
   private about = $state.raw<VisitBody | null>(null);
   /** The name of the file that is being added. */
   private sending = $state<string | null>(null);
   private added = $state(0);
   private readonly secret: string;
 
-  constructor(secret: string) {
-    this.secret = secret;
+  /** A messenger may have added something after the secret, such as a full stop or `?fbclid=…`. */
+  constructor(fragment: string) {
+    this.secret = /^[\w-]*/.exec(fragment)?.[0] ?? '';
   }
 
   get title(): string {
@@ -130,6 +133,8 @@ export class VisitState implements SharedAlbum {
       for (const photo of page.photos) photos.set(photo.id, photo);
       from = page.next;
     }
-    this.photos = [...photos.values()];
+    const listed = [...photos.values()];
+    // An unchanged list must not disturb a slideshow.
+    if (JSON.stringify(listed) !== JSON.stringify(this.photos)) this.photos = listed;
   }
 }
