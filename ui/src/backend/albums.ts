@@ -1,5 +1,4 @@
 /** The calls about the settings of albums, and about the links and TVs that show them. */
-import { withConsent } from './consent.svelte';
 import { api, at, bearer, data, pageOf, state } from './http';
 import type { AlbumChange, NewLinkBody, SearchOptions, Showing } from './types';
 
@@ -18,11 +17,7 @@ export const albums = {
   },
 
   change: (name: string, body: AlbumChange) =>
-    withConsent((share) =>
-      state(
-        api.PATCH('/api/v1/albums/{name}/settings', { params: { path: { name }, query: { share } }, body }),
-      ),
-    ),
+    state(api.PATCH('/api/v1/albums/{name}/settings', { ...at({ name }), body })),
 
   /** Moves photos before another one, or to the end. */
   reorder: (name: string, ids: string[], before: string | null) =>
@@ -34,15 +29,26 @@ export const links = {
   create: (body: NewLinkBody) => data(api.POST('/api/v1/links', { body })),
   revoke: (id: string) => state(api.DELETE('/api/v1/links/{id}', at({ id }))),
 
-  estimate: (body: Showing) => data(api.POST('/api/v1/cloud-links/estimate', { body })),
+  /** The albums whose links show this photo. */
+  showing: async (id: string) => (await data(api.GET('/api/v1/photos/{id}/sharing', at({ id })))).albums,
+
+  /** `size` is the longest edge of the pictures. Without it, they keep their size. */
+  estimate: (showing: Showing, size?: number) =>
+    data(api.POST('/api/v1/cloud-links/estimate', { body: { ...showing, size } })),
   /** Starts the upload. `list` has its progress, and finally the link. */
-  upload: (body: Showing) => data(api.POST('/api/v1/cloud-links', { body })),
+  upload: (showing: Showing, size?: number) =>
+    data(api.POST('/api/v1/cloud-links', { body: { ...showing, size } })),
   /** With null, links go to the backup's cloud. */
   nameBucket: (bucket: string | null, token?: string) =>
     data(api.PUT('/api/v1/cloud-links/bucket', { body: { bucket }, headers: bearer(token) })),
 
-  /** The changes that wait because a link would show more. Only the first are described. */
-  held: () => data(api.GET('/api/v1/held-changes', { params: { query: { limit: 20 } } })),
+  /**
+   * The changes that are not shared yet. Without an album, also those that would show hidden photos again. All are
+   * named by their ids, and the first `limit` are described.
+   */
+  held: (limit: number, album?: string) =>
+    data(api.GET('/api/v1/held-changes', { params: { query: { limit, album } } })),
+  /** Shares or applies changes, or else leaves them out or discards them. */
   answerHeld: (ids: string[], apply: boolean) =>
     data(api.POST('/api/v1/held-changes', { body: { ids, apply } })),
 };

@@ -1,5 +1,4 @@
 /** The calls about files that another program has edited or damaged. Only the window may write to a folder. */
-import { withConsent } from './consent.svelte';
 import { api, at, data } from './http';
 import type { VersionChoice } from './types';
 
@@ -8,10 +7,7 @@ export const changedFiles = {
   versions: async (id: string) => (await data(api.GET('/api/v1/photos/{id}/versions', at({ id })))).versions,
   /** One undo reverts it. */
   chooseVersion: (id: string, choice: VersionChoice) =>
-    withConsent((share) => {
-      const params = { path: { id }, query: { share } };
-      return data(api.POST('/api/v1/photos/{id}/versions', { params, body: { choice } }));
-    }),
+    data(api.POST('/api/v1/photos/{id}/versions', { ...at({ id }), body: { choice } })),
   /** Begins to write the file of exactly this version into a folder. */
   saveVersion: (id: string, to: string) =>
     data(

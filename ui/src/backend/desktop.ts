@@ -28,12 +28,7 @@ export class DesktopClient {
     unlistenLater(getCurrentWebview().onDragDropEvent(({ payload }) => listener(payload)));
 
   startImport = (paths: string[], how: { download?: boolean; in_place?: boolean }) =>
-    data(
-      api.POST('/api/v1/imports', {
-        params: { query: { hold: true } },
-        body: { paths, unpack: true, ...how },
-      }),
-    );
+    data(api.POST('/api/v1/imports', { body: { paths, unpack: true, ...how } }));
   /** How much room an import needs, and how much there is. */
   importRoom = (paths: string[]) => data(api.POST('/api/v1/import-room', { body: { paths } }));
 

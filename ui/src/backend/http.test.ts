@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { BackendError } from './backend';
+import { openQuestion } from './consent.svelte';
 import { HttpClient } from './http';
 
 describe('an original over HTTP', () => {
@@ -70,5 +71,45 @@ describe('an unanswered request', () => {
     await expect(call()).rejects.toMatchObject(told);
     vi.stubGlobal('fetch', () => Promise.resolve(new Response('<html>', { status: 502 })));
     await expect(call()).rejects.toMatchObject(told);
+  });
+});
+
+describe('an edit', () => {
+  afterEach(() => vi.unstubAllGlobals());
+
+  /** A library in which every album has a link. Returns the parameter `share` of each request. */
+  function withLinks(): (string | null)[] {
+    const sent: (string | null)[] = [];
+    vi.stubGlobal('fetch', async ({ url }: Request) => {
+      sent.push(new URL(url).searchParams.get('share'));
+      if (sent.at(-1) !== 'ask') return Response.json({});
+      return Response.json({ code: 'shown_through_link', detail: 'Lake has a link' }, { status: 409 });
+    });
+    return sent;
+  }
+
+  it.each([
+    ['share', ['ask', 'yes'], undefined],
+    ['add', ['ask', null], undefined],
+    ['cancel', ['ask'], 'share_declined'],
+  ] as const)(
+    'that puts photos into a shared album asks, and is told to %s',
+    async (answer, shares, code) => {
+      const sent = withLinks();
+      const adding = new HttpClient().editMany({ ids: ['ab'] }, { add_albums: ['Lake'] });
+      await vi.waitUntil(openQuestion);
+      openQuestion()?.answer(answer);
+      expect((await adding.catch((error: unknown) => error)) as object).toMatchObject(code ? { code } : {});
+      expect(sent).toEqual(shares);
+    },
+  );
+
+  it('shares nothing else, except a caption for visitors', async () => {
+    const sent = withLinks();
+    const client = new HttpClient();
+    await client.edit('ab', { caption: 'Only for us' });
+    await client.undo();
+    await client.shareCaption('ab', 'For all');
+    expect(sent).toEqual([null, null, 'yes']);
   });
 });

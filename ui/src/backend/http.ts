@@ -152,32 +152,34 @@ export class HttpClient {
     data(api.GET('/api/v1/map', { params: { query: { bbox: bounds.join(), zoom, group } }, signal }));
 
   edit = (id: string, change: Change) =>
-    withConsent((share) => {
+    withConsent(change, (share) => {
       const params = { path: { id }, query: { group, share } };
       return data(api.PATCH('/api/v1/photos/{id}', { params, body: change }));
     });
+
+  /** Sets a caption, also on the links that show the photo. The user must have been told that visitors read it. */
+  shareCaption = (id: string, caption: string) => {
+    const params = { path: { id }, query: { group, share: 'yes' } } as const;
+    return data(api.PATCH('/api/v1/photos/{id}', { params, body: { caption } }));
+  };
 
   /**
    * Changes any number of photos, up to 100,000 all or none. One undo reverts it. Only a change that separates files
    * does not apply to all files of a photo.
    */
   editMany = (which: PhotoSelection, change: Change) =>
-    withConsent((share) => {
+    withConsent(change, (share) => {
       const body = { ...which, group: change.separate === undefined, change };
       return data(api.POST('/api/v1/edits', { params: { query: { share } }, body }));
     });
 
   /** Moves the capture times of photos by the same amount. One undo reverts it. */
   shift = (which: PhotoSelection, seconds: number) =>
-    withConsent((share) =>
-      data(api.POST('/api/v1/shift', { params: { query: { share } }, body: { ...which, group, seconds } })),
-    );
+    data(api.POST('/api/v1/shift', { body: { ...which, group, seconds } }));
 
   /** Rotates photos clockwise by a multiple of 90 degrees. One undo reverts it. */
   rotate = (which: PhotoSelection, degrees: number) =>
-    withConsent((share) =>
-      data(api.POST('/api/v1/rotate', { params: { query: { share } }, body: { ...which, group, degrees } })),
-    );
+    data(api.POST('/api/v1/rotate', { body: { ...which, group, degrees } }));
 
   /**
    * Deletes the originals of photos in the trash on all devices. Photos in `last_copies` are deleted even without
@@ -192,9 +194,7 @@ export class HttpClient {
 
   /** Merges the tags, albums, people and rating of `others` into `keep`, and moves `others` to the trash. */
   keepBest = (keep: string, others: string[]) =>
-    withConsent((share) =>
-      data(api.POST('/api/v1/alike/keep', { params: { query: { share } }, body: { keep, others, group } })),
-    );
+    data(api.POST('/api/v1/alike/keep', { body: { keep, others, group } }));
 
   /** The cards of Tidy up that have proposals. */
   proposals = async (query: paths['/api/v1/tidy']['get']['parameters']['query']) =>
@@ -205,25 +205,23 @@ export class HttpClient {
     data(api.GET('/api/v1/tidy/trip', { params: { query }, signal }));
 
   /** One undo reverts it. Throws `proposals_changed` if they are no longer those that were shown. */
-  answerProposals = (body: TidyBody) =>
-    withConsent((share) => data(api.POST('/api/v1/tidy', { params: { query: { share } }, body })));
+  answerProposals = (body: TidyBody) => data(api.POST('/api/v1/tidy', { body }));
 
   /** The folders directly in one. Those that were imported are in the empty path. */
   folders = async (path: string) =>
     (await data(api.GET('/api/v1/folders', { params: { query: { path } } }))).folders;
 
   /** Names, merges, splits, rejects or hides faces. One undo reverts it. */
-  decideFaces = (body: FaceDecision) =>
-    withConsent((share) => data(api.POST('/api/v1/face-decisions', { params: { query: { share } }, body })));
+  decideFaces = (body: FaceDecision) => data(api.POST('/api/v1/face-decisions', { body }));
 
   /** Every edit of a photo, oldest first. */
   history = async (id: string) => (await data(api.GET('/api/v1/photos/{id}/history', at({ id })))).entries;
 
   /** Undoes this device's last action for the whole household. Throws `nothing_to_undo` if there is none. */
-  undo = () => withConsent((share) => data(api.POST('/api/v1/undo', { params: { query: { share } } })));
+  undo = () => data(api.POST('/api/v1/undo'));
 
   /** Repeats what was undone last. Throws `nothing_to_redo` after any other action. */
-  redo = () => withConsent((share) => data(api.POST('/api/v1/redo', { params: { query: { share } } })));
+  redo = () => data(api.POST('/api/v1/redo'));
 
   /** A preview of the next undo, with the number of photos whose original is gone. */
   undoing = () => data(api.GET('/api/v1/undo'));
@@ -240,15 +238,9 @@ export class HttpClient {
 
   /** Merges the two labels if the new name exists already. */
   renameLabel = (list: LabelList, from: string, to: string) =>
-    withConsent((share) => {
-      const params = { path: { name: from }, query: { share } };
-      return data(api.PATCH(`/api/v1/${list}/{name}`, { params, body: { name: to } }));
-    });
+    data(api.PATCH(`/api/v1/${list}/{name}`, { ...at({ name: from }), body: { name: to } }));
 
-  removeLabel = (list: LabelList, name: string) =>
-    withConsent((share) =>
-      data(api.DELETE(`/api/v1/${list}/{name}`, { params: { path: { name }, query: { share } } })),
-    );
+  removeLabel = (list: LabelList, name: string) => data(api.DELETE(`/api/v1/${list}/{name}`, at({ name })));
 
   placeTree = async () => (await data(api.GET('/api/v1/place-tree'))).places;
   placeOffers = async () => (await data(api.GET('/api/v1/place-offers'))).spots;
@@ -375,7 +367,7 @@ export class HttpClient {
     const sizes = beside.length > 0 ? beside.map(({ size }) => size).join() : undefined;
     return data(
       api.POST('/api/v1/files', {
-        params: { query: { name: path, import: batch, modified, zone, beside: sizes, hold: true } },
+        params: { query: { name: path, import: batch, modified, zone, beside: sizes } },
         headers: { 'content-type': 'application/octet-stream' },
         // The generated type of a binary body is a text.
         body: '',
@@ -389,10 +381,7 @@ export class HttpClient {
   importArchives = (files: readonly File[], signal: AbortSignal) => {
     const form = new FormData();
     for (const file of files) form.append('file', file, file.name);
-    const params = { query: { hold: true } };
-    return data(
-      api.POST('/api/v1/archives', { params, body: { file: '' }, bodySerializer: () => form, signal }),
-    );
+    return data(api.POST('/api/v1/archives', { body: { file: '' }, bodySerializer: () => form, signal }));
   };
 
   readonly access = access;

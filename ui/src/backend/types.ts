@@ -84,7 +84,7 @@ export interface ExportDetails {
   embed: boolean;
   /** The album that is exported. */
   album?: string;
-  files?: FormatBody;
+  files: FormatBody;
 }
 
 /** Photos to change: a list of ids, or the results of a query with exceptions. */

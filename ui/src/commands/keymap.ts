@@ -95,7 +95,7 @@ const NEEDS: Partial<Record<CommandId, Request>> = {
   'import.files': 'POST /api/v1/files',
   undo: 'POST /api/v1/undo',
   redo: 'POST /api/v1/redo',
-  'photo.share': 'POST /api/v1/links',
+  'photo.share': 'POST /api/v1/downloads',
   'photo.export': 'POST /api/v1/downloads',
 };
 

@@ -18,7 +18,7 @@ async function asked(options: BackendOptions = {}): Promise<ScriptedBackend> {
   await screen.findAllByTestId('photo-tile');
   await fireEvent.keyDown(document.body, { key: 'a', ctrlKey: true });
   await fireEvent.keyDown(document.body, { key: 'e' });
-  await screen.findByTestId('ask-export');
+  await screen.findByTestId('share-dialog');
   return backend;
 }
 
@@ -58,7 +58,7 @@ describe('exporting on the desktop', () => {
     await fireEvent.keyDown(document.body, { key: 'Delete' });
     expect(app?.browsing.selection.count).toBe(12);
     await fireEvent.click(screen.getByTestId('export-close'));
-    expect(screen.queryByTestId('ask-export')).toBeNull();
+    expect(screen.queryByTestId('share-dialog')).toBeNull();
   });
 
   it('asks where details go, and saves a list', async () => {
@@ -102,7 +102,7 @@ describe('exporting in a browser', () => {
     const backend = await asked({ desktop: false, photos: 201 });
     await fireEvent.click(screen.getByTestId('ask-go'));
     await expectSent(backend.prepareZip, { query: '-is:archived -is:file' }, { format: 'shown' }, 'Photos');
-    await waitFor(() => expect(screen.queryByTestId('ask-export')).toBeNull());
+    await waitFor(() => expect(screen.queryByTestId('share-dialog')).toBeNull());
     expect(clicked.mock.contexts).toMatchObject([{ pathname: '/photos.zip' }]);
   });
 
@@ -113,7 +113,7 @@ describe('exporting in a browser', () => {
     backend.original.mockRejectedValueOnce(ORIGINAL_UNREACHABLE);
     await fireEvent.click(screen.getByTestId('ask-go'));
     await waitFor(() =>
-      expect(screen.getByTestId('ask-export').textContent).toContain(ORIGINAL_UNREACHABLE.message),
+      expect(screen.getByTestId('share-dialog').textContent).toContain(ORIGINAL_UNREACHABLE.message),
     );
     expect(clicked).not.toHaveBeenCalled();
     expect(await faults()).toEqual([]);

@@ -5,8 +5,8 @@
   import Empty from '../design/Empty.svelte';
   import Explained from '../design/Explained.svelte';
   import Page from '../design/Page.svelte';
-  import HeldChanges from '../household/HeldChanges.svelte';
   import { t } from '../i18n/i18n';
+  import HeldChanges from '../links/HeldChanges.svelte';
   import { Found } from '../search/found.svelte';
   import FoundGrid from '../search/FoundGrid.svelte';
   import HidingLimits from './HidingLimits.svelte';
@@ -66,8 +66,17 @@
           ondecided={() => show('photos')}
         />
       {/if}
-      {#if shown === 'photos' && connection.ledger?.held_changes}<HeldChanges />{/if}
+      {#if shown === 'photos' && connection.ledger?.held_changes}<div class="held"><HeldChanges /></div>{/if}
     {/snippet}
     <FoundGrid {found} query={view.query} testid="hidden-photos" label={title} {empty} />
   </Explained>
 </Page>
+
+<style>
+  /* A long list leaves room for the photos. */
+  .held {
+    max-height: 40vh;
+    margin: 0 var(--gutter) var(--space-3);
+    overflow: auto;
+  }
+</style>

@@ -8,6 +8,7 @@
   import Icon from '../design/Icon.svelte';
   import Page from '../design/Page.svelte';
   import { ClickGuard } from '../design/click-guard.svelte';
+  import HeldChanges from '../links/HeldChanges.svelte';
   import { t, texts } from '../i18n/i18n';
   import FolderCards from '../in-place/FolderCards.svelte';
   import FolderList from '../in-place/FolderList.svelte';
@@ -25,7 +26,6 @@
   import DeletedFiles from './DeletedFiles.svelte';
   import { inOrder } from './device';
   import DeviceCard from './DeviceCard.svelte';
-  import HeldChanges from './HeldChanges.svelte';
   import { mayChange, newcomer } from './household-state.svelte';
   import { countdown } from './invitation';
   import RecoveryKeyDialog from './RecoveryKeyDialog.svelte';

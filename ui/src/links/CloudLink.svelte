@@ -1,9 +1,11 @@
 <script lang="ts">
-  import { onMount, type Snippet } from 'svelte';
+  import type { Snippet } from 'svelte';
   import { getConnection } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import type { LinkEstimate, LinkUpload, Showing } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
+  import SizeChoice from '../export/SizeChoice.svelte';
+  import { SIZES, type Size } from '../export/sizes';
   import PowerNote from '../household/PowerNote.svelte';
   import { t, texts } from '../i18n/i18n';
   import ReadyLink from './ReadyLink.svelte';
@@ -12,7 +14,7 @@
     showing: Showing;
     onclose: () => void;
     /** Called when the upload has begun. */
-    onbegin?: () => void;
+    onbegin: () => void;
     /** Other buttons, beside the one that creates the link. */
     children?: Snippet;
   }
@@ -23,16 +25,29 @@
   const LOOK_AGAIN_MS = 500;
 
   const acting = new AsyncAction();
+  let size = $state<Size>('large');
+  let estimateFault = $state<string | null>(null);
   let estimate = $state.raw<LinkEstimate | null>(null);
   let upload = $state.raw<LinkUpload | null>(null);
 
   const isRunning = $derived(upload !== null && !upload.url && !upload.error);
   const fault = $derived(
-    acting.fault ?? (upload?.error && texts.problem(upload.error_code ?? '', null, upload.error)),
+    acting.fault ??
+      estimateFault ??
+      (upload?.error && texts.problem(upload.error_code ?? '', null, upload.error)),
   );
   const done = $derived((upload?.uploaded ?? 0) + (upload?.left_out ?? 0));
 
-  onMount(() => void acting.run(async () => void (estimate = await links.estimate(showing)), messageOf));
+  $effect(() => {
+    if (isRunning || upload?.url) return;
+    // The answer for a size that was chosen earlier can come later.
+    let isCurrent = true;
+    links.estimate(showing, SIZES[size]).then(
+      (answer) => isCurrent && ([estimate, estimateFault] = [answer, null]),
+      (error: unknown) => isCurrent && (estimateFault = messageOf(error)),
+    );
+    return () => (isCurrent = false);
+  });
 
   $effect(() => {
     if (!isRunning) return;
@@ -49,8 +64,8 @@
   }
 
   async function create() {
-    upload = await links.upload(showing);
-    onbegin?.();
+    upload = await links.upload(showing, SIZES[size]);
+    onbegin();
   }
 </script>
 
@@ -71,6 +86,7 @@
     <p class="soft">{t('cloud.goes.on')}</p>
   {:else}
     <p>{t('cloud.lead')}</p>
+    <SizeChoice bind:size />
     {#if estimate}
       <p class="soft" data-testid="cloud-estimate">
         {t('cloud.estimate', { count: estimate.photos, size: texts.bytes(estimate.bytes) })}
@@ -79,6 +95,7 @@
         {/if}
       </p>
     {/if}
+    <p class="soft" data-testid="cloud-afterwards">{t('cloud.afterwards')}</p>
     {#if fault}<p class="fault" role="alert" data-testid="cloud-fault">{texts.capitalised(fault)}</p>{/if}
     <div class="buttons">
       {@render children?.()}

@@ -29,7 +29,7 @@
       <li data-testid="cloud-listed" data-state={link.state}>
         <p>
           <span dir="auto"
-            >{[shownName(link.title), t('app.photos', { count: link.photos })]
+            >{[shownName(link.album ?? link.title), t('app.photos', { count: link.photos })]
               .filter(Boolean)
               .join(' · ')}</span
           >

@@ -4,7 +4,7 @@
   import { t, texts } from '../i18n/i18n';
 
   const question = $derived(openQuestion());
-  const decline = () => question?.answer(false);
+  const decline = () => question?.answer('cancel');
 </script>
 
 {#if question}
@@ -13,7 +13,10 @@
       <p>{texts.capitalised(question.warning)}. {t('link.more.how')}</p>
       <div class="end">
         <button class="button" data-testid="link-consent-cancel" onclick={decline}>{t('ask.cancel')}</button>
-        <button class="button primary" data-testid="link-consent-go" onclick={() => question.answer(true)}>
+        <button class="button" data-testid="link-consent-add" onclick={() => question.answer('add')}>
+          {t('link.more.add')}
+        </button>
+        <button class="button primary" data-testid="link-consent-go" onclick={() => question.answer('share')}>
           {t('link.more.go')}
         </button>
       </div>

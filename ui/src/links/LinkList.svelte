@@ -23,7 +23,7 @@
 </script>
 
 {#if links.length > 0}
-  <ul aria-label={t('link.list')}>
+  <ul>
     {#each links as link (link.id)}
       <li data-testid="link-listed">
         <p>

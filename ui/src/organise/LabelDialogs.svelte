@@ -1,10 +1,10 @@
 <script lang="ts">
   import { getEditing } from '../app/parts';
-  import LinkDialog from '../links/LinkDialog.svelte';
   import AlbumDialog from './AlbumDialog.svelte';
   import type { Ask } from './menu';
   import NameDialog from './NameDialog.svelte';
   import RemoveLabel from './RemoveLabel.svelte';
+  import ShareLabel from './ShareLabel.svelte';
 
   interface Props {
     ask: Ask;
@@ -16,13 +16,15 @@
   const { ask, onclose, ondone }: Props = $props();
   const { organise } = getEditing();
 
-  const album = $derived(organise.albums?.find(({ name }) => name === ask.name));
+  const album = $derived(
+    ask.list === 'albums' ? organise.albums?.find(({ name }) => name === ask.name) : undefined,
+  );
 </script>
 
 {#if ask.what === 'remove'}
   <RemoveLabel list={ask.list} name={ask.name} {onclose} ondone={() => ondone(ask, null)} />
 {:else if ask.what === 'share'}
-  {#if album}<LinkDialog {album} {onclose} />{/if}
+  {#if album || ask.list === 'tags'}<ShareLabel name={ask.name} {album} {onclose} />{/if}
 {:else if ask.what === 'settings'}
   {#if album}<AlbumDialog {album} {onclose} />{/if}
 {:else}

@@ -8,6 +8,7 @@
   import Menu, { type MenuItem } from '../design/Menu.svelte';
   import Page from '../design/Page.svelte';
   import { t, texts } from '../i18n/i18n';
+  import UnsharedChanges from '../links/UnsharedChanges.svelte';
   import { addressOf, queryOf, type LabelledName } from '../navigation/pages';
   import { Found } from '../search/found.svelte';
   import FoundGrid from '../search/FoundGrid.svelte';
@@ -124,14 +125,6 @@
     choose: () => write(STOPS_KEY, (showsStops = !showsStops)),
   });
 
-  const exportAll = $derived<MenuItem>({
-    label: t(connection.backend.desktop ? 'export.all' : 'export.all.browser'),
-    icon: 'import',
-    testid: 'label-export',
-    disabled: found.total === 0,
-    choose: () => editing.actions.ask('export', { which: { query }, count: found.total, row: null }),
-  });
-
   const within: MenuItem = {
     label: t('organise.within'),
     icon: 'search',
@@ -210,7 +203,7 @@
 {/snippet}
 
 {#snippet actions()}
-  {#if album && may('POST /api/v1/links')}
+  {#if album && !connection.isAway && may('POST /api/v1/downloads')}
     <button
       class="button"
       data-testid="album-share"
@@ -233,7 +226,7 @@
       testid="label-menu"
       label={t('organise.menu', { name })}
       look="icon-button"
-      items={[...onTv, within, exportAll, ...menuOf(list, label, (ask) => (asking = ask), may)]}
+      items={[...onTv, within, ...menuOf(list, label, (ask) => (asking = ask), may)]}
     >
       <Icon name="more" />
     </Menu>
@@ -272,6 +265,9 @@
     <div class="under">
       {#if album && hasCover}
         <AlbumCover {album} {total} folded={folding.isFolded} onplay={() => void play()} onadd={addPhotos} />
+      {/if}
+      {#if album?.shared && !connection.isAway && may('POST /api/v1/held-changes')}
+        <div class="unshared"><UnsharedChanges album={label} /></div>
       {/if}
       {#if branch && branch.below.length > 0}
         <ul class="chips" aria-label={t('organise.below')}>
@@ -341,12 +337,16 @@
     position: absolute;
     inset: 0;
     display: grid;
-    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    grid-template: auto auto minmax(0, 1fr) / minmax(0, 1fr);
+  }
+
+  .unshared {
+    --unshared-margin: 0 var(--gutter) var(--space-3);
   }
 
   .grid {
     position: relative;
-    grid-row: 2;
+    grid-row: 3;
     min-height: 0;
   }
 

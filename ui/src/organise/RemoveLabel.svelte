@@ -19,6 +19,7 @@
 
   const shown = $derived(texts.isolated(list === 'albums' ? shownName(name) : name));
   const count = $derived(organise[list]?.find((one) => one.name === name)?.count ?? 0);
+  const isShared = $derived(list === 'albums' && organise.albums?.find((one) => one.name === name)?.shared);
   const below = $derived(
     list === 'tags' ? (organise.tags?.filter((tag) => tag.name.startsWith(`${name}/`)).length ?? 0) : 0,
   );
@@ -39,5 +40,6 @@
   {onclose}
 >
   <p>{t(`organise.${list}.remove.lead`, { count })}</p>
+  {#if isShared}<p>{t('organise.albums.remove.links')}</p>{/if}
   {#if below > 0}<p>{t('organise.tags.remove.below', { count: below })}</p>{/if}
 </Confirm>

@@ -158,10 +158,9 @@ describe('“On this day”', () => {
 it('a caller who can only look gets no control that changes an album or a photo', async () => {
   const backend = await open(CRETE, ALBUMS, [...READING, 'POST /api/v1/downloads']);
   await screen.findByTestId('album-play');
-  for (const testid of ['album-add-photos', 'album-share', 'album-order'])
-    expect(screen.queryByTestId(testid)).toBeNull();
+  for (const testid of ['album-add-photos', 'album-order']) expect(screen.queryByTestId(testid)).toBeNull();
   await click('label-menu');
-  expect(testids(await screen.findAllByRole('menuitem'))).toEqual(['search-within', 'label-export']);
+  expect(testids(await screen.findAllByRole('menuitem'))).toEqual(['search-within', 'label-share']);
 
   await fireEvent.click((await screen.findAllByTestId('photo-tile'))[0] as HTMLElement);
   await screen.findByTestId('info-date');

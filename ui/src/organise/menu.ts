@@ -29,11 +29,9 @@ export function menuOf(
   const own =
     list === 'tags'
       ? item('make', 'organise.tags.below', 'plus', 'POST /api/v1/tags')
-      : [
-          ...item('share', 'album.share', 'share', 'POST /api/v1/links'),
-          ...item('settings', 'album.settings', 'folder', 'PATCH /api/v1/albums/{name}/settings'),
-        ];
+      : item('settings', 'album.settings', 'folder', 'PATCH /api/v1/albums/{name}/settings');
   return [
+    ...item('share', 'album.share', 'share', 'POST /api/v1/downloads'),
     ...own,
     ...item('rename', 'organise.rename', 'edit', `PATCH /api/v1/${list}/{name}`),
     ...item('remove', 'organise.remove', 'trash', `DELETE /api/v1/${list}/{name}`),

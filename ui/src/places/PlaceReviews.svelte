@@ -48,13 +48,13 @@
       <li>
         <p>
           {t('places.review', { name: texts.isolated(shownName(name)) })}
-          {#if waiting > 0}{t('places.review.waiting', { count: waiting })}{/if}
+          {#if waiting > 0}{t('held.unshared', { count: waiting })}.{/if}
         </p>
         <button class="button" onclick={() => browsing.show({ name: 'album', label: name })}
           >{t('places.review.open')}</button
         >
         <button class="button" data-testid="place-review-agree" onclick={() => agree(name)}>
-          {t(waiting > 0 ? 'places.review.share' : 'places.review.fine')}
+          {t('places.review.fine')}
         </button>
       </li>
     {/each}

@@ -29,7 +29,6 @@
     { question: 'person', icon: 'person', label: t('bulk.person') },
     { question: 'date', icon: 'calendar', label: t('bulk.date') },
     { question: 'place', icon: 'pin', label: t('bulk.place') },
-    { question: 'export', icon: 'export', label: t('bulk.export') },
   ];
 
   /** A phone has room for four actions with their names, so its menu also has the tags. */

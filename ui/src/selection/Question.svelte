@@ -1,6 +1,7 @@
 <script lang="ts">
+  import { getEditing } from '../app/parts';
   import Editor from '../edit/Editor.svelte';
-  import ExportQuestion from '../export/ExportQuestion.svelte';
+  import ShareDialog from '../export/ShareDialog.svelte';
   import HideCopiesQuestion from '../hidden/HideCopiesQuestion.svelte';
   import HideQuestion from '../hidden/HideQuestion.svelte';
   import type { Question, Subject } from './actions.svelte';
@@ -14,6 +15,7 @@
   }
 
   const { question, subject }: Props = $props();
+  const { actions } = getEditing();
 </script>
 
 {#if question === 'tag'}
@@ -27,7 +29,11 @@
 {:else if question === 'edit' && subject.row}
   <Editor row={subject.row} />
 {:else if question === 'export' || question === 'share'}
-  <ExportQuestion {subject} sharing={question === 'share'} />
+  <ShareDialog
+    {subject}
+    first={question === 'export' ? 'self' : undefined}
+    onclose={() => actions.dismiss()}
+  />
 {:else if question === 'hide'}
   <HideQuestion {subject} />
 {:else if question === 'hide-copies'}

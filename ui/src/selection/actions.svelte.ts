@@ -8,7 +8,7 @@ import { t } from '../i18n/i18n';
 import { RecentAlbums } from './recent.svelte';
 import type { SelectionState } from './selection.svelte';
 
-/** An action that opens a dialog first. */
+/** An action that opens a dialog first. `export` opens that of `share`, with the user as the recipient. */
 export type Question =
   | 'tag'
   | 'album'

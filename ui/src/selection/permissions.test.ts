@@ -24,5 +24,9 @@ it('lets a caller who can only look share and export photos, and nothing else', 
   await fireEvent.click(tick as HTMLElement);
   await screen.findByTestId('bulk-share');
   const tools = [...screen.getByTestId('bulk-bar').querySelectorAll<HTMLElement>('[role=toolbar] button')];
-  expect(tools.map(({ dataset }) => dataset['testid'])).toEqual(['bulk-share', 'bulk-export']);
+  expect(tools.map(({ dataset }) => dataset['testid'])).toEqual(['bulk-share']);
+  await fireEvent.click(screen.getByTestId('bulk-share'));
+  await screen.findByTestId('share-to-people');
+  expect(screen.queryByTestId('share-to-self')).not.toBeNull();
+  expect(screen.queryByTestId('share-to-visitors')).toBeNull();
 });

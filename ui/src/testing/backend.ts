@@ -212,6 +212,7 @@ function libraryRequests(script: Script) {
     forgetSearch: 'committed',
     map: { height: sample.CHAIN.height, total: 0, clusters: [] },
     edit: (id) => ({ ...sample.COMMITTED, photo: readers.photo(id) }),
+    shareCaption: (id) => ({ ...sample.COMMITTED, photo: readers.photo(id) }),
     editMany: doneTo,
     shift: doneTo,
     rotate: doneTo,
@@ -303,6 +304,7 @@ function collectionRequests(script: Script) {
       reorder: 'committed',
     }),
     links: mockRequests<Backend['links']>(outage, {
+      showing: [],
       held: { ids: [], changes: [], hidden: 0 },
       answerHeld: { changes: 1, state: 'committed' },
       list: {

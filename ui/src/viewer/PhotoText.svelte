@@ -1,7 +1,9 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import { getConnection } from '../app/parts';
-  import { t } from '../i18n/i18n';
+  import { Live } from '../backend/live.svelte';
+  import { t, texts } from '../i18n/i18n';
+  import { shownName } from '../organise/shown-name';
   import type { PhotoRecord, TextField } from './record.svelte';
 
   interface Props {
@@ -15,22 +17,41 @@
   let editing = $state(false);
   let draft = $state('');
   let field: HTMLTextAreaElement;
+  /** Whether the field has said that visitors will read it when its text was last changed. */
+  let wasTold = false;
+
+  const hintId = $props.id();
+  /** The albums whose links show the photo. Visitors get no titles. */
+  const showing = $derived.by(() => {
+    const { id } = record;
+    const mayShare = name === 'caption' && connection.may('POST /api/v1/held-changes');
+    return mayShare ? new Live(connection, () => connection.backend.links.showing(id)) : null;
+  });
+  const albums = $derived((showing?.value ?? []).map((album) => texts.isolated(shownName(album))));
 
   const status = $derived(record.textStatus[name]);
   /** Changes from other devices appear at once, unless the user is typing. */
   const text = $derived(editing ? draft : (record.photo?.[name] ?? ''));
 
+  $effect(() => showing?.follow());
+
+  function type(typed: string) {
+    draft = typed;
+    wasTold = albums.length > 0;
+  }
+
   function begin() {
     // After a failed save, the text is still there to continue with.
     if (editing) return;
     draft = record.photo?.[name] ?? '';
+    wasTold = false;
     editing = true;
   }
 
   async function end() {
     if (!editing) return;
     const wanted = draft;
-    await record.saveText(name, wanted);
+    await record.saveText(name, wanted, wasTold && albums.length > 0);
     // The saved text is up to date by now. After a failure, keep the typed text.
     if (draft === wanted && status.state !== 'failed') editing = false;
   }
@@ -56,13 +77,19 @@
   data-testid="{name}-input"
   aria-label={t(`info.${name}`)}
   placeholder={t(`info.${name}.hint`)}
+  aria-describedby={albums.length > 0 ? hintId : undefined}
   rows="1"
   maxlength="20000"
   value={text}
   onfocus={begin}
-  oninput={(event) => (draft = event.currentTarget.value)}
+  oninput={(event) => type(event.currentTarget.value)}
   onblur={end}
   onkeydown={onKey}></textarea>
+{#if albums.length > 0}
+  <p id={hintId} class="shared" data-testid="caption-shared">
+    {t('info.caption.shared', { albums: texts.list(albums, 'conjunction') })}
+  </p>
+{/if}
 <p
   class="state"
   class:fault={status.state === 'failed'}
@@ -112,6 +139,12 @@
   textarea:focus-visible {
     background: var(--paper-raised);
     outline-offset: -1px;
+  }
+
+  .shared {
+    color: var(--ink-soft);
+    font-size: var(--text-small);
+    overflow-wrap: anywhere;
   }
 
   .state {

@@ -49,7 +49,6 @@
   const more = $derived([
     ...(changeable ? item('photo.album', 'album', 'command.photo.album', 'viewer-album') : []),
     ...item('viewer.slideshow', 'play', 'command.viewer.slideshow', 'viewer-slideshow'),
-    ...item('photo.export', 'export', 'bulk.export', 'viewer-export'),
     ...(pictured ? item('photo.rotate.right', 'rotate', 'command.photo.rotate.right', 'viewer-rotate') : []),
     // Fingers zoom by themselves.
     ...(pictured && !touch.current

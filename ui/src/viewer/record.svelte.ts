@@ -170,14 +170,16 @@ export class PhotoRecord {
     );
   }
 
-  async saveText(field: TextField, typed: string): Promise<void> {
+  /** `isShared`: the field for the caption has said that visitors will read it. */
+  async saveText(field: TextField, typed: string, isShared = false): Promise<void> {
     const text = typed.trim();
     if (this.textStatus[field].state === 'failed') this.textStatus[field] = { state: 'idle' };
     if (text === (this.photo?.[field] ?? '')) return;
     this.textStatus[field] = { state: 'saving' };
     await this.inTurn(
       async () => {
-        await this.send({ [field]: text });
+        if (isShared) this.accept((await this.backend.shareCaption(this.id, text)).photo);
+        else await this.send({ [field]: text });
         this.textStatus[field] = { state: 'saved' };
       },
       (reason, code) => {
