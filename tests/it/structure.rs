@@ -433,20 +433,22 @@ fn files_and_lines_are_not_too_long() {
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 
-/// The gate is asked on the way to these calls, so no other file can write an edit without its answer.
+/// No edit adds to a link, except those of `core/writing/publishing.rs`. So a new feature cannot show more to visitors
+/// unless it is listed here.
 #[test]
-fn only_the_files_that_ask_the_gate_write_to_the_ledger() {
+fn only_what_a_person_has_asked_for_is_published() {
     let writers = [
-        // These three ask the gate.
-        "features/backup-branches/src/joining/adopting.rs",
-        "state/core/src/pending.rs",
-        "state/core/src/writing/submit.rs",
-        // It writes only records of held changes, which the gate has made.
-        "library/src/migrations/held_changes.rs",
-        // It marks what a backup has lost, and pauses links.
-        "features/backup/src/restore/gap.rs",
-        // It refuses entries that are edits of the library.
-        "library/src/ledger.rs",
+        // A person shares an import, or a guest adds a photo.
+        "features/ingest/src/admission/writing.rs",
+        // It only withdraws.
+        "features/sharing/src/lists.rs",
+        // A person answers changes that are not shared yet, or makes an edit with `share=yes`.
+        "features/sharing/src/unshared.rs",
+        "library/src/action.rs",
+        // A person makes a link, or had made one.
+        "library/src/cloud_links/upload.rs",
+        "library/src/links.rs",
+        "library/src/migrations/published_lists.rs",
     ];
     let crates = root().join("src-tauri/crates");
     let mut files = Vec::new();
@@ -458,13 +460,14 @@ fn only_the_files_that_ask_the_gate_write_to_the_ledger() {
         let is_test = path
             .iter()
             .any(|part| part == "tests" || part == "tests.rs");
-        let mut calls = ["submit(", "adopt(", "carry("].into_iter();
-        let writes = calls.any(|call| {
-            ["node.", "node()."]
-                .iter()
-                .any(|node| code.contains(&[node, call].concat()))
-        });
-        writes && !is_test && !path.starts_with(crates.join("ledger"))
+        let calls = [
+            "publishing::write(",
+            "share_edits(",
+            "share_photos(",
+            "LibraryEdit::Publication(Box",
+        ];
+        let is_below = path.starts_with(crates.join("state"));
+        calls.iter().any(|call| code.contains(call)) && !is_test && !is_below
     });
     assert_eq!(
         BTreeSet::from_iter(files),

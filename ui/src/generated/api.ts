@@ -990,13 +990,13 @@ export interface paths {
         };
         /**
          * Lists the changes that wait for a person
-         * @description A change is held if nobody could be asked, and a link would show more with it or it would show a hidden photo. One
-         *     that waits only for links is applied when they end.
+         * @description These are the differences between shared albums and what their links have published, and the edits of other
+         *     branches that would show a hidden photo.
          */
         get: operations["list_held"];
         put?: never;
         /**
-         * Applies or discards changes that wait
+         * Shares changes that wait, or leaves them out
          * @description Ids of changes that wait no longer are skipped. Undo does not revert an answer.
          */
         post: operations["answer_held"];
@@ -1574,7 +1574,8 @@ export interface paths {
         put?: never;
         /**
          * Creates a link to an album
-         * @description Every device of the household accepts it. Its address begins with the household's `public_address`.
+         * @description It publishes the album as it is, and ends with the caller's token. Every device of the household accepts it. Its
+         *     address begins with the household's `public_address`.
          */
         post: operations["create_link"];
         delete?: never;
@@ -2038,6 +2039,23 @@ export interface paths {
          * @description Changes nothing. To apply them, send them as `channels` in the photo's `adjustments`.
          */
         get: operations["restoration"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/photos/{id}/sharing": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the albums whose links show a photo */
+        get: operations["photo_sharing"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3870,6 +3888,8 @@ export interface components {
         };
         /** @description A link in a cloud, without its address. */
         CloudLinkBody: {
+            /** @description The current name of its album; `null` for a selection, or if the album was removed. */
+            album?: string | null;
             /** @description When it was created. */
             created_at: string;
             /** @description When the cloud ends it. */
@@ -3883,7 +3903,7 @@ export interface components {
             photos: number;
             /**
              * Format: int64
-             * @description How many of its photos were hidden, trashed or purged, and can be seen until a device has deleted their files.
+             * @description How many of its photos were taken away, and can be seen until a device has deleted their files.
              */
             photos_to_remove: number;
             /** @description Where it is in its life. */
@@ -4760,7 +4780,7 @@ export interface components {
         };
         /** @description A person's answer to changes that wait. */
         HeldAnswer: {
-            /** @description `true` applies them, `false` discards them. */
+            /** @description `true` shares or applies them. `false` leaves them out or discards them. */
             apply: boolean;
             /** @description Their ids. */
             ids: string[];
@@ -4777,12 +4797,12 @@ export interface components {
         };
         /** @description A change that waits. */
         HeldBody: {
-            /** @description The albums whose links would show more. */
+            /** @description The album whose visitors do not get it. */
             albums: string[];
             /** @description When that was, if it is known. */
             at?: string | null;
             change?: null | components["schemas"]["ChangeBody"];
-            /** @description The name of the device that has made it. */
+            /** @description With `unhides`: the name of the device that has made it. */
             device_name?: string | null;
             /**
              * Format: int64
@@ -4794,10 +4814,11 @@ export interface components {
             label?: null | components["schemas"]["MovedBody"];
             /** @description The first of them. */
             photos: components["schemas"]["HeldPhoto"][];
-            /** @description Whether it waits for a person even without a link, because it could show a hidden photo. */
+            /** @description Whether it is from another branch of the ledger, and is not applied because it could show a hidden photo. */
             unhides: boolean;
             /** @description Its kind. */
             what: components["schemas"]["HeldWhat"];
+            why?: null | components["schemas"]["HeldWhy"];
         };
         /** @description The changes that wait. */
         HeldChanges: {
@@ -4808,7 +4829,7 @@ export interface components {
              * @description How many further ones are about hidden photos. They are listed with the key for those.
              */
             hidden: number;
-            /** @description The ids of all that you may see, the oldest first. */
+            /** @description The ids of all that you may see: first those that would show a hidden photo, and then the others by album. */
             ids: string[];
         };
         /** @description A photo that a held change names. */
@@ -4822,7 +4843,12 @@ export interface components {
          * @description The kind of a change that waits.
          * @enum {string}
          */
-        HeldWhat: "changed" | "shown" | "file_changed" | "moved" | "label" | "undo" | "other";
+        HeldWhat: "changed" | "file_changed" | "moved" | "label" | "undo" | "other";
+        /**
+         * @description Why the visitors of an album get less than it has.
+         * @enum {string}
+         */
+        HeldWhy: "new" | "withdrawn" | "differs" | "version_away" | "renamed";
         /** @description A key to the hidden photos. */
         HiddenKey: {
             /** @description The value for the parameter `hidden`. */
@@ -5833,6 +5859,11 @@ export interface components {
             ids?: string[] | null;
             /** @description A search; either this or `ids`. An empty one finds every photo that is not in the trash. */
             query?: string | null;
+            /**
+             * Format: int32
+             * @description The longest edge of pictures at most, in px; the full size by default.
+             */
+            size?: number | null;
         };
         /** @description The photos to download, selected by ids or by a query. Hidden photos are treated as in an export. */
         NewDownload: {
@@ -6105,11 +6136,11 @@ export interface components {
         };
         /** @description A connected phone. `DELETE /tokens/{name}` revokes it. */
         PhoneBody: {
-            /** @description How many valid links in the cloud it may have made. Revoking the phone does not end those either. */
+            /** @description How many valid links in the cloud it has made. Revoking the phone ends those too. */
             cloud_links?: number;
             /** @description Whether it is a family member's. Otherwise it can only send. */
             family?: boolean;
-            /** @description The albums with a valid link that it may have made. Revoking the phone does not end those. */
+            /** @description The albums with a valid link that it has made. Revoking the phone ends those. */
             linked_albums?: string[];
             /** @description The name of its token. */
             name: string;
@@ -6398,6 +6429,11 @@ export interface components {
              * @description Width as displayed, after rotation, px; 0 if unknown.
              */
             width: number;
+        };
+        /** @description Who else sees a photo. */
+        PhotoSharing: {
+            /** @description The albums whose links through a PC show it now. */
+            albums: string[];
         };
         /** @description `photos`: photos were added or changed. */
         PhotosEvent: {
@@ -6933,7 +6969,7 @@ export interface components {
              * @description The stable name of the message. Missing if this version does not know the sentence.
              * @enum {string}
              */
-            id?: "query.too_long" | "query.too_deep" | "query.too_many_terms" | "query.closes_nothing" | "query.not_closed" | "query.nothing_between" | "query.nothing_after_or" | "query.nothing_before_or" | "query.lone_minus" | "query.quote_not_closed" | "query.quote_parentheses" | "query.quote_whole" | "query.no_letter" | "query.field_nameless" | "query.field_unknown" | "query.value_missing" | "query.bad_match" | "query.tag_empty_part" | "query.own_field_nameless" | "query.own_field_not_comparable" | "query.bad_has" | "query.bad_is" | "query.bad_like" | "query.out_of_range" | "query.no_number" | "query.no_amount" | "query.no_day" | "query.range_backwards" | "query.bad_near" | "query.bad_in" | "query.south_above_north" | "query.no_latitude" | "query.no_longitude" | "query.no_unit" | "query.no_distance" | "query.no_date" | "file.empty" | "file.changed" | "file.denied" | "file.missing" | "file.unreadable" | "file.is_pipe" | "file.is_socket" | "file.is_device" | "file.is_special" | "file.link_loop" | "file.link_nowhere" | "file.archive_cut" | "file.archive_damaged" | "file.archive_too_large" | "file.archive_too_many" | "file.archive_too_deep" | "file.archive_long_name" | "file.database_too_large" | "file.takeout_part_missing" | "file.database_unreadable" | "file.export_unreadable" | "file.export_too_large" | "file.hidden_unclear" | "file.list_awaited" | "file.library_in_browser" | "file.list_columns" | "file.list_without_files" | "file.list_with_several_files" | "file.list_alone" | "file.not_listed" | "file.may_be_deleted" | "file.track_too_large" | "file.track_covers" | "file.track_without_zone" | "file.track_without_times" | "file.collection_missing" | "file.only_in_icloud" | "file.is_preview" | "file.preview_original_missing" | "file.preview_original_denied" | "file.among_previews" | "file.passed_over" | "file.is_sidecar" | "file.deleted_there" | "file.deleted_here" | "file.damaged_since_import" | "file.own_copy" | "file.of_library" | "file.of_backup" | "file.snapshots" | "file.same_folder" | "file.apple_library" | "file.listed_outside" | "file.listed_missing" | "file.shared_album" | "file.temporary" | "file.no_photo" | "file.archive_hides_files" | "file.archive_unfinished" | "file.archive_kept" | "file.archive_has_photos" | "file.archive_inside" | "file.archive_password" | "file.archive_method" | "file.archive_has_library" | "file.archive_code_page" | "file.database_version" | "file.photo_absent" | "file.icloud_placeholder" | "file.placeholder" | "file.online_only" | "file.in_use" | "file.end_missing" | "file.not_as_named" | "file.folder_changed" | "media.unlike_its_name" | "media.unreadable" | "media.exif_damaged" | "media.exif_lost" | "media.xmp_damaged" | "media.xmp_lost" | "media.sidecar_unused" | "media.sidecar_not_kept" | "media.position_unreadable" | "media.takeout_unused" | "media.hidden_in_doubt" | "media.picasa_too_large" | "media.jpeg_cut" | "media.jpeg_damaged" | "media.picture_damaged" | "media.decoder_gave_up" | "media.no_pixels" | "media.too_many_pixels" | "media.too_large" | "media.unknown_type" | "media.heic_without_size" | "media.printing_colours" | "media.raw_without_preview" | "media.file_cut" | "media.motion_cut" | "media.raw_cut" | "media.no_ffmpeg" | "media.ffmpeg_failed" | "media.ffmpeg_slow" | "media.ffmpeg_nothing" | "media.second_decoder" | "media.ffmpeg_damaged" | "media.ffmpeg_tile" | "media.not_drawn" | "query.field_undefined" | "query.no_fields_defined" | "query.field_holds_numbers" | "query.field_holds_days" | "link.shows_one_more" | "link.shows_more" | "library.secrets_lost" | "library.sessions_lost" | "library.token_lost" | "library.folders_in_place_lost" | "library.settings_lost" | "library.file_put_back" | "library.file_lost" | "library.file_failed" | "import.purged" | "import.undrawn" | "import.caption_differs" | "import.title_differs" | "import.rating_differs" | "import.favorite_differs" | "import.date_differs" | "import.place_differs" | "import.field_differs" | "import.change_held" | "import.returns_hidden" | "import.source_gone" | "import.backup_gone" | "import.undefined_fields" | "import.not_downloaded" | "import.clock_wrong" | "import.has_two_copies" | "import.second_on_device" | "import.second_in_backup" | "import.device_overdue" | "import.backup_overdue" | "import.backup_lacking" | "import.not_in_backup" | "import.same_disk" | "import.empty_unchecked" | "import.denied_unchecked" | "import.unreadable_unchecked" | "import.has_one_copy" | "import.only_in_place" | "import.has_one_copy_besides" | "import.copy_damaged" | "import.not_in_library" | "import.details_unread" | "import.no_files" | "import.in_trash" | "import.replaced" | "import.of_partner" | "import.not_permitted" | "import.not_counted" | "import.not_offered" | "import.about_file" | "backup.device_removed" | "backup.history_left_out" | "backup.originals_lost" | "backup.only_in_earlier" | "backup.loss_on_disk" | "backup.bundle_unused" | "backup.bundle_left_out" | "backup.bundle_damaged" | "backup.bundle_newer" | "backup.bundle_forged" | "backup.bundle_unknown" | "backup.update_here" | "backup.import_again" | "backup.store_again" | "backup.earlier_missing" | "backup.changes_incomplete" | "backup.branch_list_lost" | "backup.unlisted_segment" | "backup.access_paused" | "backup.unrecorded_damaged" | "backup.one_unrecorded" | "backup.unrecorded" | "backup.changes_waiting" | "backup.left_by_removed" | "backup.could_show_more" | "backup.full" | "backup.denied" | "backup.failed" | "backup.system_denies" | "backup.no_code" | "backup.no_reason" | "backup.segment_damaged" | "backup.segment_newer" | "backup.segment_lost" | "backup.other_household" | "backup.segment_unfit" | "backup.segment_gap" | "backup.segment" | "backup.branch_segment" | "backup.block_lost" | "backup.blocks_lost" | "backup.end_lost" | "backup.segment_forged" | "backup.unknown_device" | "export.folder_missing" | "export.not_updated" | "export.is_link" | "export.last_good_copy" | "export.foreign_sidecar" | "device.refuses" | "device.older_version" | "device.newer_version" | "device.other_household" | "device.is_copy" | "device.has_copy" | "device.went_back" | "device.other_block" | "device.not_recovered" | "device.recovered" | "device.both_recovered" | "library.smart_album_about_home" | "import.remarks_on_hidden" | "phone.bad_address" | "phone.cannot_listen";
+            id?: "query.too_long" | "query.too_deep" | "query.too_many_terms" | "query.closes_nothing" | "query.not_closed" | "query.nothing_between" | "query.nothing_after_or" | "query.nothing_before_or" | "query.lone_minus" | "query.quote_not_closed" | "query.quote_parentheses" | "query.quote_whole" | "query.no_letter" | "query.field_nameless" | "query.field_unknown" | "query.value_missing" | "query.bad_match" | "query.tag_empty_part" | "query.own_field_nameless" | "query.own_field_not_comparable" | "query.bad_has" | "query.bad_is" | "query.bad_like" | "query.out_of_range" | "query.no_number" | "query.no_amount" | "query.no_day" | "query.range_backwards" | "query.bad_near" | "query.bad_in" | "query.south_above_north" | "query.no_latitude" | "query.no_longitude" | "query.no_unit" | "query.no_distance" | "query.no_date" | "file.empty" | "file.changed" | "file.denied" | "file.missing" | "file.unreadable" | "file.is_pipe" | "file.is_socket" | "file.is_device" | "file.is_special" | "file.link_loop" | "file.link_nowhere" | "file.archive_cut" | "file.archive_damaged" | "file.archive_too_large" | "file.archive_too_many" | "file.archive_too_deep" | "file.archive_long_name" | "file.database_too_large" | "file.takeout_part_missing" | "file.database_unreadable" | "file.export_unreadable" | "file.export_too_large" | "file.hidden_unclear" | "file.list_awaited" | "file.library_in_browser" | "file.list_columns" | "file.list_without_files" | "file.list_with_several_files" | "file.list_alone" | "file.not_listed" | "file.may_be_deleted" | "file.track_too_large" | "file.track_covers" | "file.track_without_zone" | "file.track_without_times" | "file.collection_missing" | "file.only_in_icloud" | "file.is_preview" | "file.preview_original_missing" | "file.preview_original_denied" | "file.among_previews" | "file.passed_over" | "file.is_sidecar" | "file.deleted_there" | "file.deleted_here" | "file.damaged_since_import" | "file.own_copy" | "file.of_library" | "file.of_backup" | "file.snapshots" | "file.same_folder" | "file.apple_library" | "file.listed_outside" | "file.listed_missing" | "file.shared_album" | "file.temporary" | "file.no_photo" | "file.archive_hides_files" | "file.archive_unfinished" | "file.archive_kept" | "file.archive_has_photos" | "file.archive_inside" | "file.archive_password" | "file.archive_method" | "file.archive_has_library" | "file.archive_code_page" | "file.database_version" | "file.photo_absent" | "file.icloud_placeholder" | "file.placeholder" | "file.online_only" | "file.in_use" | "file.end_missing" | "file.not_as_named" | "file.folder_changed" | "media.unlike_its_name" | "media.unreadable" | "media.exif_damaged" | "media.exif_lost" | "media.xmp_damaged" | "media.xmp_lost" | "media.sidecar_unused" | "media.sidecar_not_kept" | "media.position_unreadable" | "media.takeout_unused" | "media.hidden_in_doubt" | "media.picasa_too_large" | "media.jpeg_cut" | "media.jpeg_damaged" | "media.picture_damaged" | "media.decoder_gave_up" | "media.no_pixels" | "media.too_many_pixels" | "media.too_large" | "media.unknown_type" | "media.heic_without_size" | "media.printing_colours" | "media.raw_without_preview" | "media.file_cut" | "media.motion_cut" | "media.raw_cut" | "media.no_ffmpeg" | "media.ffmpeg_failed" | "media.ffmpeg_slow" | "media.ffmpeg_nothing" | "media.second_decoder" | "media.ffmpeg_damaged" | "media.ffmpeg_tile" | "media.not_drawn" | "query.field_undefined" | "query.no_fields_defined" | "query.field_holds_numbers" | "query.field_holds_days" | "link.shows_one_more" | "link.shows_more" | "library.secrets_lost" | "library.sessions_lost" | "library.token_lost" | "library.folders_in_place_lost" | "library.settings_lost" | "library.file_put_back" | "library.file_lost" | "library.file_failed" | "import.purged" | "import.undrawn" | "import.caption_differs" | "import.title_differs" | "import.rating_differs" | "import.favorite_differs" | "import.date_differs" | "import.place_differs" | "import.field_differs" | "import.source_gone" | "import.backup_gone" | "import.undefined_fields" | "import.not_downloaded" | "import.clock_wrong" | "import.has_two_copies" | "import.second_on_device" | "import.second_in_backup" | "import.device_overdue" | "import.backup_overdue" | "import.backup_lacking" | "import.not_in_backup" | "import.same_disk" | "import.empty_unchecked" | "import.denied_unchecked" | "import.unreadable_unchecked" | "import.has_one_copy" | "import.only_in_place" | "import.has_one_copy_besides" | "import.copy_damaged" | "import.not_in_library" | "import.details_unread" | "import.no_files" | "import.in_trash" | "import.replaced" | "import.of_partner" | "import.not_permitted" | "import.not_counted" | "import.not_offered" | "import.about_file" | "backup.device_removed" | "backup.history_left_out" | "backup.originals_lost" | "backup.only_in_earlier" | "backup.loss_on_disk" | "backup.bundle_unused" | "backup.bundle_left_out" | "backup.bundle_damaged" | "backup.bundle_newer" | "backup.bundle_forged" | "backup.bundle_unknown" | "backup.update_here" | "backup.import_again" | "backup.store_again" | "backup.earlier_missing" | "backup.changes_incomplete" | "backup.branch_list_lost" | "backup.unlisted_segment" | "backup.access_paused" | "backup.unrecorded_damaged" | "backup.one_unrecorded" | "backup.unrecorded" | "backup.changes_waiting" | "backup.left_by_removed" | "backup.could_show_more" | "backup.full" | "backup.denied" | "backup.failed" | "backup.system_denies" | "backup.no_code" | "backup.no_reason" | "backup.segment_damaged" | "backup.segment_newer" | "backup.segment_lost" | "backup.other_household" | "backup.segment_unfit" | "backup.segment_gap" | "backup.segment" | "backup.branch_segment" | "backup.block_lost" | "backup.blocks_lost" | "backup.end_lost" | "backup.segment_forged" | "backup.unknown_device" | "export.folder_missing" | "export.not_updated" | "export.is_link" | "export.last_good_copy" | "export.foreign_sidecar" | "device.refuses" | "device.older_version" | "device.newer_version" | "device.other_household" | "device.is_copy" | "device.has_copy" | "device.went_back" | "device.other_block" | "device.not_recovered" | "device.recovered" | "device.both_recovered" | "library.smart_album_about_home" | "import.remarks_on_hidden" | "phone.bad_address" | "phone.cannot_listen";
             /** @description The values that are messages themselves, by placeholder. `values` has them in English. */
             parts?: {
                 [key: string]: components["schemas"]["SaidBody"];
@@ -6942,7 +6978,7 @@ export interface components {
              * @description The English text, with `{names}` as placeholders for values.
              * @enum {string}
              */
-            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "`match:` takes `forms` or `words`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this archive unpacks to more than {max} times its size, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} files, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} levels of folders, so nothing in it was imported. If you trust it, unpack it and import the folder" | "a name or header in this archive is too long, so nothing in it was imported. If you trust it, unpack it and import the folder" | "reading this database takes too much time or memory, so albums, tags and people from it are missing: export the photos from its program with sidecars" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "not all details in this file of an export could be used ({error}): download the export again, and import it unchanged" | "this file of an export has too many details for the memory, so some albums, captions, favourites and dates are missing. If the export has several parts, import fewer at a time" | "it was hidden, because iCloud's lists leave open whether it is one of the hidden photos. Open the page Hidden, and decide whether others may see it" | "it was hidden, because the file of its export that says whether it is hidden has not arrived. Import all parts of the export, or open the page Hidden and decide whether others may see it" | "it was hidden, because a browser cannot tell which photos of Apple Photos are hidden. Open the page Hidden, and decide whether others may see it. To get albums and names, import the library in the app on a PC" | "the columns of this list are not those that Apple writes, such as imgName and hidden. Download the export again, and import it unchanged" | "rows of this list have no file among those imported ({count}): {names}. If the export has further parts, import all together" | "names in this list fit several photos ({count}): {names}. Look whether the album has the right ones" | "this list of iCloud says which photos are hidden, but it came without them, so they may be shown: import its whole folder" | "iCloud's lists do not have its name, so it has no date or favourite from there" | "it may be one that was deleted in iCloud, because several photos have its name. Look whether you want it" | "this track has more than {max} MB, so it is kept but gives no photo a place: split it into shorter ones, and import these" | "the track {name} covers {first} to {last} (UTC). Tidy up proposes places for the photos of that time" | "this track covers {first} to {last}, but does not name its time zone. It counts as UTC unless local time fits your photos better: check the places that Tidy up proposes" | "this track has no points with times, so it is kept but gives no photo a place: export the recorded activity, not the planned route" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "it is only a small preview that another program has made: import the photo itself. If the preview is all that is left, copy it to another folder and import the copy" | "Photos handed over only a small preview, and the original is not in its library: it may be only in iCloud, or on another disk. In Photos, choose File, Export, Export Unmodified Original, and import that folder" | "Photos handed over only a small preview, and macOS does not let Kinfolio read the original. In Photos, choose File, Export, Export Unmodified Original, and import that folder" | "another program keeps its small previews in {name}" | "a system or another program keeps {name} for itself. If you want it, import it by itself" | "it only accompanies a photo or video, and is not kept as a file" | "it is in the trash of the program that it comes from" | "its photo was deleted for good. Import the file by hand to bring it back" | "it is damaged, and Kinfolio has imported the good file from this place before: the page Household or `kinfolio damaged` gets that back" | "Kinfolio keeps its own copies here: do not delete it" | "it belongs to a library of Kinfolio, of which only the originals are imported" | "it belongs to an encrypted backup of Kinfolio, which cannot be imported. To get its photos, restore the backup with its recovery key" | "this folder holds snapshots of the disk, and was not opened" | "another path leads to the same folder, which is read only once" | "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not" | "the database lists it, but it is outside of what you chose: import its folder too" | "the database lists it, but it is not there: connect its disk, and import its folder" | "it is only in a shared album: add it to the library in Photos, then import again" | "its name is that of a hidden or unfinished file" | "it is neither a photo nor a video. If you want it, import it by hand" | "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program" | "the download of this archive is not finished: wait for it, or download it again" | "this archive is kept as one file. To see its photos, unpack it and import the folder" | "this archive holds {count} photos or videos, and is kept as one file. To see them, drop it on the app, or import it with --unpack" | "this archive is inside another archive, and is kept as one file. To see its photos, unpack the outer one and import the folder" | "this archive has a password, so its photos cannot be shown: unpack it with another program, and import the folder" | "this archive is compressed in a way that Kinfolio cannot read: unpack it with another program, and import the folder" | "this archive holds the library of another program, and is kept as one file. Unpack it and import the folder, so that its albums come along and its trash does not" | "its name may be wrong, because the archive does not say which character set (code page) its names have. The file itself is complete" | "this database cannot be read, so albums, tags and people from it are missing. It may be from a version of its program that Kinfolio does not know: update Kinfolio, or export the photos from there with sidecars" | "the photo that it describes has not arrived. If the Takeout has another part, import that too" | "it only stands for a file in iCloud: download that file, then try again" | "it only stands for a file on the server of a sync program, such as Nextcloud: download that file, then try again" | "it is only in OneDrive or iCloud, and was not downloaded" | "another program has it open: close that program, then try again" | "its end is missing. It is imported when it is complete, or after a day as it is" | "it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand" | "files were added to this folder or taken out while it was being read: try again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the position in {name} was not used, because its coordinates are not numbers: set the position on the map" | "the Takeout file {name} was not used: {error}" | "it was hidden, because the file that says whether it is hidden is too large or cannot be read. Open the page Hidden, and decide whether others may see it" | "Picasa's file in this folder has too many details for the memory, so its albums, people and captions are missing" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "only ffmpeg could read it, so it may be damaged: look at the photo" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "everybody with a link to “{albums}” will see one more photo" | "everybody with a link to “{albums}” will see {count} more photos" | "the file {name} of this PC was lost or damaged, so no password works here and hidden photos stay locked. Turn on another PC of the household, or set or remove the password in the settings" | "the file {name} of this PC was lost or damaged, so all browsers were signed out. Sign in again" | "the file {name} of this PC was lost or damaged, so it has a new token, and all browsers were signed out. Give the new token to the programs that used the old one" | "the file {name} of this PC was lost or damaged, so it may not find photos that were left in place. Import their folders again" | "the file {name} of this PC is empty, so its limits and addresses are the usual ones. If you had changed them, enter them again" | "the file {name} of this PC was lost or damaged, and was put back from its copy. If that happens again, have the disk checked" | "the file {name} of this PC was lost or damaged, and so was its copy. Look whether your devices, watched and updated folders and backup are as you left them" | "cannot use {path}: {error}" | "its original was being purged: import it again" | "it has no preview yet, because its file could not be read again: connect its disk, or import it again" | "its caption stays as it is here; the file says: {told}" | "its title was not changed; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "a part of its change is held, because a link would show more: apply or discard it under Held changes" | "it was deleted before, and came back hidden because a link would show it: show it again on the page Hidden if visitors may see it" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost" | "it has a second copy" | "its second copy is on {device}, which was last seen on {day}" | "its second copy is in the backup, which was last seen on {day}" | "a copy is on {device}, which was not seen since {day}: start Kinfolio there, and check again" | "a copy is in the backup, which was not seen since {day}: connect it, and check again" | "the backup is not on the disk or in the cloud that is in its place: connect the right disk, or start a new backup there" | "its copy in the backup is missing or damaged: leave Kinfolio running until it is stored again, and check again" | "its copy in the backup may be on the same disk as the other one: put the backup on another disk" | "it is empty (0 bytes): if it should be a photo, get it again from its camera or cloud and import it. Otherwise delete it, and check again" | "your account may not read it: change its access rights, and check again" | "it cannot be read ({error}): connect its disk again or try another card reader, and check again" | "the household has only one copy: connect the backup or start another PC" | "it was left in its folder, and the household has no copy: set up a backup, or import it as a copy" | "it was left in its folder, and the household has only one copy besides: import it as a copy before you delete it" | "its copy in the library is missing or damaged: import it again" | "it is not in the library: import it" | "a sidecar or another program's database has details about it that are not in the library: import it again, together with these" | "this folder has no files: connect its disk, or check without it" | "its photo is in the trash" | "it was tidied up as a copy, and the better photo is safe" | "it belongs to another account: import it with the key of that account" | "some details are missing, because the key lacks the permission {permission}: add it, and import again" | "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics" | "photos in the trash and in the locked folder of Immich are not copied" | "{path}: {reason}" | "this device was removed, so it no longer uses the household's backup" | "a restore from this backup would leave out this device's photos and changes, because another PC has replaced the recovery key or removed this device. So the backup is no copy of them. Join that PC again, or choose another backup here" | "{count} originals that the household had stored are missing in the backup {bucket}, for example {first}. Make sure that no person and no lifecycle rule deletes anything there. If you have another copy of them, import it" | "the earlier backup {earlier} has the only copy of {count} of your originals, and they cannot be read there: connect it, so that they are copied to {bucket}" | "{loss}. If you replaced the backup with an older copy, its originals are checked as well and stored again if they are missing. Leave the disk connected until nothing is waiting any more" | "a file with changes from {name} in the backup {bucket} is not used, because {why}" | "a file with changes from {name} in the backup was left out, because {why}" | "it is damaged" | "a later version of Kinfolio wrote it" | "no device of this household signed it" | "it builds on changes of the household that this device does not have" | "{why}: update Kinfolio on this device" | "{why}: that device is removed, so import its last photos again from where they came" | "{why}: switch that device on with the backup connected, so that it stores them again" | "earlier changes are missing there: switch that device on with the backup connected" | "some changes from {name} build on earlier ones that the backup lacks, so photos or edits may be missing" | "the file {file} of the backup, which lists a branch of the ledger, is missing or damaged" | "the backup has a part of the ledger to which no other file leads" | "links and tokens are off, because what is missing may have hidden a photo or revoked one of them: hide again what must be hidden, then switch them on in the app or with `kinfolio resume-access`" | "the original {id} has no record, and is damaged in the backup" | "1 original has no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden" | "{count} originals have no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden" | "{what}: start Kinfolio, and accept or dismiss them" | "the removed device {name} has left photos or changes in the backup" | "changes from {name} could unhide photos or make a link show more" | "the backup {bucket} is full: free some space there, or raise its quota" | "the backup {bucket} does not permit this ({detail}): allow these credentials to read, write and list there" | "the backup {bucket} failed ({detail}): try again later" | "the system denies access" | "no error code" | "no reason was given" | "segment {number} of the ledger in the backup {bucket} is damaged: a device that has its blocks writes it again while Kinfolio runs there" | "the ledger in the backup {bucket} needs a newer version of Kinfolio (segment {number}: {reason}): update Kinfolio on this device; nothing was changed" | "a part of the household's ledger is missing in the backup {bucket}: it was reset to an older state, or something in it was deleted. This device writes the missing part again. Make sure that no person and no lifecycle rule deletes anything there" | "the backup {bucket} holds the ledger of another household (segment {number}): use another address, or an empty folder in this one" | "segment {number} of the ledger in the backup {bucket} was rejected: {reason}; either it was modified or there are two histories: keep the backup and this device's folder as they are, and compare with the household's other devices (`kinfolio verify`, `kinfolio devices`)" | "a part of the ledger in the backup {bucket} is missing or was replaced (segment {number} begins at block {found}, not {expected}): if the backup keeps older versions of its files, restore them" | "segment {number} of the ledger in the backup" | "segment {number} of branch {branch} of the ledger in the backup" | "{segment} is missing or damaged, so the changes in block {first} are left out" | "{segment} is missing or damaged, so the changes in blocks {first} to {last} are left out" | "{segment} is missing or damaged, so its changes from block {first} on are left out" | "{segment} has changes from block {first} on that no known device of this household signed, so they are left out" | "an unknown device" | "{path} is not there, or is not the folder that was chosen: connect its disk, or choose it again" | "{path} was left as it is, because it is not kept up to date: check the path" | "{path} was left as it is, because it is a link: replace it with a folder" | "{path} was left as it is, because the library's copy is damaged: import this one" | "{path} was left as it is, because somebody else wrote or changed it, so it lacks the photo's details: delete it to get a new one" | "it refuses this device: {why}" | "the other device runs an older version of Kinfolio: update Kinfolio there" | "the other device runs a newer version of Kinfolio: update Kinfolio on this device" | "it belongs to household {id}" | "its library is a copy of this one. Stop one of the two, and invite that PC as a new device" | "a copy of its library runs elsewhere. Stop one of the two, and invite that PC as a new device" | "its library is older than before: it was restored from a backup, or is a copy. It catches up before it votes again. If the original library is still in use, stop one of the two" | "its block {height} is {hash}, which differs from the block of this device" | "it did not join the recovery after block {fork}, and continues with the devices that were considered lost. To make it join, run this command on it: kinfolio devices follow {device}" | "it was recovered after block {fork} and continues without the devices that still use the earlier ledger. To join it, run: kinfolio devices follow {device}" | "it was recovered after block {fork}, and so was this device, so there are two ledgers. Choose one, and run this command on the other device: kinfolio devices follow {device}" | "a smart album cannot ask for trips or home, because Kinfolio learns from your photos where you live, and that can change: name a place or a time instead" | "some warnings are about hidden photos, so they are not listed here: these photos are on the page Hidden" | "{variable} is not valid: write it like {example}" | "cannot listen on {address} ({error}): close the program that uses it, or set {variable}";
+            sentence: "the query is {length} characters long; at most {max} are allowed" | "the query is nested more than {max} deep" | "the query has more than {max} words and fields" | "this `)` closes nothing; remove it or put a `(` before" | "this `(` is not closed; add a `)`" | "there is nothing between `(` and `)`" | "`OR` needs something on its right" | "`OR` needs something on its left" | "`-` must stand right before what it leaves out" | "this quotation mark is not closed; add a `\"`" | "put a value with parentheses in quotes, as in {field}:\"a (b)\"" | "put the whole value in quotes, as in {field}:\"a b\"" | "`{given}` holds no letter or digit to search for" | "the name of a field is missing before this `:`" | "there is no field `{given}`; the fields are {fields} (put words with a colon in quotes)" | "a value is missing after `{field}:`" | "`match:` takes `forms` or `words`" | "the tag has an empty part beside a `/`" | "the field's name is missing between `field.` and `:`" | "`{given}` compares with no number or day; write >12, 3..5, <2019-07 or 2018..2019" | "after `has:` stands gps, caption, conflict, tags, albums or people" | "after `is:` stands favorite, trashed, pending, video or duplicate" | "`like:` needs the id of a photo" | "`{given}` is not between 0 and {max}" | "`{given}` is not a whole number; write 400, >400, <=400 or 100..400" | "`{given}` is not an amount; write 12{unit}, >12{unit} or 5..12{unit}" | "`{given}` is not a day of the year; write 12-24, 06..08 or easter" | "the range {given} runs backwards" | "write it as near:48.85,2.35,10km (latitude, longitude, distance)" | "write it as in:48,2,49,3 (south, west, north, east)" | "the south is north of the north; write south,west,north,east" | "`{given}` is not a latitude from -90 to 90" | "`{given}` is not a longitude from -180 to 180" | "`{given}` is not a unit; write km, m or mi" | "`{given}` is not a distance; write 10km or 500m" | "`{given}` is not a date; write 2019, 2019-07, 2019-07-14 or 2019-07..2019-08" | "it is empty (0 bytes)" | "it changed while it was being read; import it again when it is no longer written to" | "permission denied" | "it does not exist" | "it cannot be read: {error}" | "it is a named pipe, not a file" | "it is a socket, not a file" | "it is a device, not a file" | "it is something special, not a file" | "the link leads back to {path}, a loop" | "the link leads nowhere" | "the end of this archive is missing, so not all of its photos were imported: download it again" | "this archive is damaged ({error}), so nothing in it was imported: download it again" | "this archive unpacks to more than {max} times its size, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} files, so nothing in it was imported. If you trust it, unpack it and import the folder" | "this archive has more than {max} levels of folders, so nothing in it was imported. If you trust it, unpack it and import the folder" | "a name or header in this archive is too long, so nothing in it was imported. If you trust it, unpack it and import the folder" | "reading this database takes too much time or memory, so albums, tags and people from it are missing: export the photos from its program with sidecars" | "this part of the Takeout was not among the archives. If you have not imported it yet, import it next: its photos and their details are added then" | "this database cannot be read ({error}), so albums, tags and people from it are missing. Close its program and import it again, or export the photos from there with sidecars" | "not all details in this file of an export could be used ({error}): download the export again, and import it unchanged" | "this file of an export has too many details for the memory, so some albums, captions, favourites and dates are missing. If the export has several parts, import fewer at a time" | "it was hidden, because iCloud's lists leave open whether it is one of the hidden photos. Open the page Hidden, and decide whether others may see it" | "it was hidden, because the file of its export that says whether it is hidden has not arrived. Import all parts of the export, or open the page Hidden and decide whether others may see it" | "it was hidden, because a browser cannot tell which photos of Apple Photos are hidden. Open the page Hidden, and decide whether others may see it. To get albums and names, import the library in the app on a PC" | "the columns of this list are not those that Apple writes, such as imgName and hidden. Download the export again, and import it unchanged" | "rows of this list have no file among those imported ({count}): {names}. If the export has further parts, import all together" | "names in this list fit several photos ({count}): {names}. Look whether the album has the right ones" | "this list of iCloud says which photos are hidden, but it came without them, so they may be shown: import its whole folder" | "iCloud's lists do not have its name, so it has no date or favourite from there" | "it may be one that was deleted in iCloud, because several photos have its name. Look whether you want it" | "this track has more than {max} MB, so it is kept but gives no photo a place: split it into shorter ones, and import these" | "the track {name} covers {first} to {last} (UTC). Tidy up proposes places for the photos of that time" | "this track covers {first} to {last}, but does not name its time zone. It counts as UTC unless local time fits your photos better: check the places that Tidy up proposes" | "this track has no points with times, so it is kept but gives no photo a place: export the recorded activity, not the planned route" | "this folder of digiKam was not found: connect its disk and import the database again" | "its original is not in this library: in the settings of Photos, choose to download originals to the Mac, then import the library again" | "it is only a small preview that another program has made: import the photo itself. If the preview is all that is left, copy it to another folder and import the copy" | "Photos handed over only a small preview, and the original is not in its library: it may be only in iCloud, or on another disk. In Photos, choose File, Export, Export Unmodified Original, and import that folder" | "Photos handed over only a small preview, and macOS does not let Kinfolio read the original. In Photos, choose File, Export, Export Unmodified Original, and import that folder" | "another program keeps its small previews in {name}" | "a system or another program keeps {name} for itself. If you want it, import it by itself" | "it only accompanies a photo or video, and is not kept as a file" | "it is in the trash of the program that it comes from" | "its photo was deleted for good. Import the file by hand to bring it back" | "it is damaged, and Kinfolio has imported the good file from this place before: the page Household or `kinfolio damaged` gets that back" | "Kinfolio keeps its own copies here: do not delete it" | "it belongs to a library of Kinfolio, of which only the originals are imported" | "it belongs to an encrypted backup of Kinfolio, which cannot be imported. To get its photos, restore the backup with its recovery key" | "this folder holds snapshots of the disk, and was not opened" | "another path leads to the same folder, which is read only once" | "this is a library of Apple Photos: import it by hand, so that its albums come along and its trash does not" | "the database lists it, but it is outside of what you chose: import its folder too" | "the database lists it, but it is not there: connect its disk, and import its folder" | "it is only in a shared album: add it to the library in Photos, then import again" | "its name is that of a hidden or unfinished file" | "it is neither a photo nor a video. If you want it, import it by hand" | "not all of this archive was read, because names repeat in it or other data comes before it: unpack it with another program" | "the download of this archive is not finished: wait for it, or download it again" | "this archive is kept as one file. To see its photos, unpack it and import the folder" | "this archive holds {count} photos or videos, and is kept as one file. To see them, drop it on the app, or import it with --unpack" | "this archive is inside another archive, and is kept as one file. To see its photos, unpack the outer one and import the folder" | "this archive has a password, so its photos cannot be shown: unpack it with another program, and import the folder" | "this archive is compressed in a way that Kinfolio cannot read: unpack it with another program, and import the folder" | "this archive holds the library of another program, and is kept as one file. Unpack it and import the folder, so that its albums come along and its trash does not" | "its name may be wrong, because the archive does not say which character set (code page) its names have. The file itself is complete" | "this database cannot be read, so albums, tags and people from it are missing. It may be from a version of its program that Kinfolio does not know: update Kinfolio, or export the photos from there with sidecars" | "the photo that it describes has not arrived. If the Takeout has another part, import that too" | "it only stands for a file in iCloud: download that file, then try again" | "it only stands for a file on the server of a sync program, such as Nextcloud: download that file, then try again" | "it is only in OneDrive or iCloud, and was not downloaded" | "another program has it open: close that program, then try again" | "its end is missing. It is imported when it is complete, or after a day as it is" | "it is neither a photo nor a video, whatever its name says: it may be damaged. If you want it, import it by hand" | "files were added to this folder or taken out while it was being read: try again" | "neither picture nor film, whatever its name says: it may be damaged, and is kept as a file" | "the stored copy cannot be read: {error}" | "the EXIF data is damaged ({error}); what could be read was kept" | "the EXIF data could not be read: its reader gave up" | "the XMP data is damaged ({error})" | "the XMP data could not be read: its reader gave up" | "the sidecar {name} was not used: {error}" | "the sidecar {name} was read, but is too large to be kept as a whole ({size} KB packed, the limit is {limit} KB): keep the file if you need its other data" | "the position in {name} was not used, because its coordinates are not numbers: set the position on the map" | "the Takeout file {name} was not used: {error}" | "it was hidden, because the file that says whether it is hidden is too large or cannot be read. Open the page Hidden, and decide whether others may see it" | "Picasa's file in this folder has too many details for the memory, so its albums, people and captions are missing" | "the JPEG data is damaged ({error}); the preview shows what could be read" | "no preview: the JPEG data is damaged ({error})" | "no preview: the picture data is damaged or of an unknown kind ({error})" | "no preview: its decoder gave up on damaged data" | "no preview: it claims to have no pixels" | "no preview: it claims {width} × {height} pixels, too many to decode" | "no preview: the file is too large to decode ({size} MB)" | "no preview: this type of picture is not known" | "no preview: the HEIC file does not say how large it is" | "no preview: it is a JPEG XL in printing colours (CMYK)" | "no preview: the raw file holds none" | "the end of the file is missing: copy the file from the camera or phone again" | "the end of the file is missing, so its motion does not play: copy the file from the phone again" | "no preview: the raw file holds none, and its end seems to be missing. Copy it from the camera again" | "no preview: videos and AVIF pictures take ffmpeg, which is not installed" | "no preview: ffmpeg could not be started ({error})" | "no preview: ffmpeg took longer than {seconds} s" | "no preview: ffmpeg found no picture in it" | "only ffmpeg could read it, so it may be damaged: look at the photo" | "no preview: ffmpeg found no picture in it. The file may be incomplete or damaged: copy it from the camera or phone again" | "no preview: ffmpeg reads only a tile of this AVIF" | "no preview: it could not be drawn ({error})" | "the household has no field `{field}`; it has {fields}" | "the household has defined no field `{field}`, nor any other" | "`{field}` holds numbers: write 5, >5 or 3..8" | "`{field}` holds days: write 2019-07-14, 2019-07, <2019 or 2018..2019" | "everybody with a link to “{albums}” will see one more photo" | "everybody with a link to “{albums}” will see {count} more photos" | "the file {name} of this PC was lost or damaged, so no password works here and hidden photos stay locked. Turn on another PC of the household, or set or remove the password in the settings" | "the file {name} of this PC was lost or damaged, so all browsers were signed out. Sign in again" | "the file {name} of this PC was lost or damaged, so it has a new token, and all browsers were signed out. Give the new token to the programs that used the old one" | "the file {name} of this PC was lost or damaged, so it may not find photos that were left in place. Import their folders again" | "the file {name} of this PC is empty, so its limits and addresses are the usual ones. If you had changed them, enter them again" | "the file {name} of this PC was lost or damaged, and was put back from its copy. If that happens again, have the disk checked" | "the file {name} of this PC was lost or damaged, and so was its copy. Look whether your devices, watched and updated folders and backup are as you left them" | "cannot use {path}: {error}" | "its original was being purged: import it again" | "it has no preview yet, because its file could not be read again: connect its disk, or import it again" | "its caption stays as it is here; the file says: {told}" | "its title was not changed; the file says: {told}" | "its rating stays as it is here; the file says {told}" | "it stays no favourite here; the file says that it is one" | "its date stays as it is here; the file says {told}" | "its place stays as it is here; the file says {told}" | "its field `{field}` stays as it is here; the file says {told}" | "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself" | "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`" | "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields" | "it could not be downloaded ({error}): import again, which skips what is here" | "the clock of this device says {day}: set it right. Photos without a date of their own may have got a wrong one, and nothing is lost" | "it has a second copy" | "its second copy is on {device}, which was last seen on {day}" | "its second copy is in the backup, which was last seen on {day}" | "a copy is on {device}, which was not seen since {day}: start Kinfolio there, and check again" | "a copy is in the backup, which was not seen since {day}: connect it, and check again" | "the backup is not on the disk or in the cloud that is in its place: connect the right disk, or start a new backup there" | "its copy in the backup is missing or damaged: leave Kinfolio running until it is stored again, and check again" | "its copy in the backup may be on the same disk as the other one: put the backup on another disk" | "it is empty (0 bytes): if it should be a photo, get it again from its camera or cloud and import it. Otherwise delete it, and check again" | "your account may not read it: change its access rights, and check again" | "it cannot be read ({error}): connect its disk again or try another card reader, and check again" | "the household has only one copy: connect the backup or start another PC" | "it was left in its folder, and the household has no copy: set up a backup, or import it as a copy" | "it was left in its folder, and the household has only one copy besides: import it as a copy before you delete it" | "its copy in the library is missing or damaged: import it again" | "it is not in the library: import it" | "a sidecar or another program's database has details about it that are not in the library: import it again, together with these" | "this folder has no files: connect its disk, or check without it" | "its photo is in the trash" | "it was tidied up as a copy, and the better photo is safe" | "it belongs to another account: import it with the key of that account" | "some details are missing, because the key lacks the permission {permission}: add it, and import again" | "the server did not say how many photos it has: compare the numbers yourself, or give the key the permission asset.statistics" | "photos in the trash and in the locked folder of Immich are not copied" | "{path}: {reason}" | "this device was removed, so it no longer uses the household's backup" | "a restore from this backup would leave out this device's photos and changes, because another PC has replaced the recovery key or removed this device. So the backup is no copy of them. Join that PC again, or choose another backup here" | "{count} originals that the household had stored are missing in the backup {bucket}, for example {first}. Make sure that no person and no lifecycle rule deletes anything there. If you have another copy of them, import it" | "the earlier backup {earlier} has the only copy of {count} of your originals, and they cannot be read there: connect it, so that they are copied to {bucket}" | "{loss}. If you replaced the backup with an older copy, its originals are checked as well and stored again if they are missing. Leave the disk connected until nothing is waiting any more" | "a file with changes from {name} in the backup {bucket} is not used, because {why}" | "a file with changes from {name} in the backup was left out, because {why}" | "it is damaged" | "a later version of Kinfolio wrote it" | "no device of this household signed it" | "it builds on changes of the household that this device does not have" | "{why}: update Kinfolio on this device" | "{why}: that device is removed, so import its last photos again from where they came" | "{why}: switch that device on with the backup connected, so that it stores them again" | "earlier changes are missing there: switch that device on with the backup connected" | "some changes from {name} build on earlier ones that the backup lacks, so photos or edits may be missing" | "the file {file} of the backup, which lists a branch of the ledger, is missing or damaged" | "the backup has a part of the ledger to which no other file leads" | "links and tokens are off, because what is missing may have hidden a photo or revoked one of them: hide again what must be hidden, then switch them on in the app or with `kinfolio resume-access`" | "the original {id} has no record, and is damaged in the backup" | "1 original has no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden" | "{count} originals have no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden" | "{what}: start Kinfolio, and accept or dismiss them" | "the removed device {name} has left photos or changes in the backup" | "changes from {name} could unhide photos" | "the backup {bucket} is full: free some space there, or raise its quota" | "the backup {bucket} does not permit this ({detail}): allow these credentials to read, write and list there" | "the backup {bucket} failed ({detail}): try again later" | "the system denies access" | "no error code" | "no reason was given" | "segment {number} of the ledger in the backup {bucket} is damaged: a device that has its blocks writes it again while Kinfolio runs there" | "the ledger in the backup {bucket} needs a newer version of Kinfolio (segment {number}: {reason}): update Kinfolio on this device; nothing was changed" | "a part of the household's ledger is missing in the backup {bucket}: it was reset to an older state, or something in it was deleted. This device writes the missing part again. Make sure that no person and no lifecycle rule deletes anything there" | "the backup {bucket} holds the ledger of another household (segment {number}): use another address, or an empty folder in this one" | "segment {number} of the ledger in the backup {bucket} was rejected: {reason}; either it was modified or there are two histories: keep the backup and this device's folder as they are, and compare with the household's other devices (`kinfolio verify`, `kinfolio devices`)" | "a part of the ledger in the backup {bucket} is missing or was replaced (segment {number} begins at block {found}, not {expected}): if the backup keeps older versions of its files, restore them" | "segment {number} of the ledger in the backup" | "segment {number} of branch {branch} of the ledger in the backup" | "{segment} is missing or damaged, so the changes in block {first} are left out" | "{segment} is missing or damaged, so the changes in blocks {first} to {last} are left out" | "{segment} is missing or damaged, so its changes from block {first} on are left out" | "{segment} has changes from block {first} on that no known device of this household signed, so they are left out" | "an unknown device" | "{path} is not there, or is not the folder that was chosen: connect its disk, or choose it again" | "{path} was left as it is, because it is not kept up to date: check the path" | "{path} was left as it is, because it is a link: replace it with a folder" | "{path} was left as it is, because the library's copy is damaged: import this one" | "{path} was left as it is, because somebody else wrote or changed it, so it lacks the photo's details: delete it to get a new one" | "it refuses this device: {why}" | "the other device runs an older version of Kinfolio: update Kinfolio there" | "the other device runs a newer version of Kinfolio: update Kinfolio on this device" | "it belongs to household {id}" | "its library is a copy of this one. Stop one of the two, and invite that PC as a new device" | "a copy of its library runs elsewhere. Stop one of the two, and invite that PC as a new device" | "its library is older than before: it was restored from a backup, or is a copy. It catches up before it votes again. If the original library is still in use, stop one of the two" | "its block {height} is {hash}, which differs from the block of this device" | "it did not join the recovery after block {fork}, and continues with the devices that were considered lost. To make it join, run this command on it: kinfolio devices follow {device}" | "it was recovered after block {fork} and continues without the devices that still use the earlier ledger. To join it, run: kinfolio devices follow {device}" | "it was recovered after block {fork}, and so was this device, so there are two ledgers. Choose one, and run this command on the other device: kinfolio devices follow {device}" | "a smart album cannot ask for trips or home, because Kinfolio learns from your photos where you live, and that can change: name a place or a time instead" | "some warnings are about hidden photos, so they are not listed here: these photos are on the page Hidden" | "{variable} is not valid: write it like {example}" | "cannot listen on {address} ({error}): close the program that uses it, or set {variable}";
             /** @description The values by placeholder. */
             values: {
                 [key: string]: string;
@@ -8086,6 +8122,7 @@ export type HeldBody = components['schemas']['HeldBody'];
 export type HeldChanges = components['schemas']['HeldChanges'];
 export type HeldPhoto = components['schemas']['HeldPhoto'];
 export type HeldWhat = components['schemas']['HeldWhat'];
+export type HeldWhy = components['schemas']['HeldWhy'];
 export type HiddenKey = components['schemas']['HiddenKey'];
 export type History = components['schemas']['History'];
 export type HistoryItem = components['schemas']['HistoryItem'];
@@ -8174,6 +8211,7 @@ export type PhotoEdited = components['schemas']['PhotoEdited'];
 export type PhotoIds = components['schemas']['PhotoIds'];
 export type PhotoKind = components['schemas']['PhotoKind'];
 export type PhotoRecord = components['schemas']['PhotoRecord'];
+export type PhotoSharing = components['schemas']['PhotoSharing'];
 export type PhotosEvent = components['schemas']['PhotosEvent'];
 export type PhraseBody = components['schemas']['PhraseBody'];
 export type PlaceKind = components['schemas']['PlaceKind'];
@@ -8410,14 +8448,7 @@ export interface operations {
     };
     remove_albums: {
         parameters: {
-            query?: {
-                /**
-                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
-                 */
-                share?: "ask" | "yes";
-            };
+            query?: never;
             header?: never;
             path: {
                 /**
@@ -8451,14 +8482,7 @@ export interface operations {
     };
     rename_albums: {
         parameters: {
-            query?: {
-                /**
-                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
-                 */
-                share?: "ask" | "yes";
-            };
+            query?: never;
             header?: never;
             path: {
                 /**
@@ -8622,14 +8646,7 @@ export interface operations {
     };
     change_album: {
         parameters: {
-            query?: {
-                /**
-                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
-                 */
-                share?: "ask" | "yes";
-            };
+            query?: never;
             header?: never;
             path: {
                 /**
@@ -8710,14 +8727,7 @@ export interface operations {
     };
     keep_best: {
         parameters: {
-            query?: {
-                /**
-                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
-                 */
-                share?: "ask" | "yes";
-            };
+            query?: never;
             header?: never;
             path?: never;
             cookie?: never;
@@ -8760,13 +8770,7 @@ export interface operations {
     };
     import_archives: {
         parameters: {
-            query?: {
-                /**
-                 * @description With `true`, what the files say about photos that the library has waits in `/api/v1/held-changes` if a link
-                 *     would show more.
-                 */
-                hold?: boolean;
-            };
+            query?: never;
             header?: never;
             path?: never;
             cookie?: never;
@@ -9846,9 +9850,9 @@ export interface operations {
         parameters: {
             query?: {
                 /**
-                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
+                 * @description `yes`: what the request sets is published through the links concerned. `ask`: if an edit puts photos into a
+                 *     shared album, nothing changes and the answer is 409 `shown_through_link`. Otherwise the change is made in the
+                 *     library, and `/api/v1/held-changes` lists it as not shared yet.
                  */
                 share?: "ask" | "yes";
             };
@@ -10161,14 +10165,7 @@ export interface operations {
     };
     decide_faces: {
         parameters: {
-            query?: {
-                /**
-                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
-                 */
-                share?: "ask" | "yes";
-            };
+            query?: never;
             header?: never;
             path?: never;
             cookie?: never;
@@ -10498,10 +10495,7 @@ export interface operations {
                  *     together.
                  */
                 import?: string;
-                /**
-                 * @description With `true`, what the file says about a photo that the library has waits in `/api/v1/held-changes` if a link
-                 *     would show more.
-                 */
+                /** @description It has no effect, because an upload never changes what a link shows. */
                 hold?: boolean;
             };
             header?: never;
@@ -10586,6 +10580,8 @@ export interface operations {
             query?: {
                 /** @description From 1 to 1,000. The default is 50. */
                 limit?: number;
+                /** @description Only the changes of this album that are not shared yet. */
+                album?: string;
             };
             header?: never;
             path?: never;
@@ -11213,10 +11209,11 @@ export interface operations {
         parameters: {
             query?: {
                 /**
-                 * @description With `true`, what the files say about photos that the library has waits in `/api/v1/held-changes` if a link
-                 *     would show more.
+                 * @description `yes`: what the request sets is published through the links concerned. `ask`: if an edit puts photos into a
+                 *     shared album, nothing changes and the answer is 409 `shown_through_link`. Otherwise the change is made in the
+                 *     library, and `/api/v1/held-changes` lists it as not shared yet.
                  */
-                hold?: boolean;
+                share?: "ask" | "yes";
             };
             header?: never;
             path?: never;
@@ -12296,14 +12293,7 @@ export interface operations {
     };
     remove_people: {
         parameters: {
-            query?: {
-                /**
-                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
-                 */
-                share?: "ask" | "yes";
-            };
+            query?: never;
             header?: never;
             path: {
                 /**
@@ -12337,14 +12327,7 @@ export interface operations {
     };
     rename_people: {
         parameters: {
-            query?: {
-                /**
-                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
-                 */
-                share?: "ask" | "yes";
-            };
+            query?: never;
             header?: never;
             path: {
                 /**
@@ -12790,9 +12773,9 @@ export interface operations {
                 /** @description `true`: files that belong together count as one, such as a Live Photo and its video, or a RAW file and its JPEG. */
                 group?: boolean;
                 /**
-                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
+                 * @description `yes`: what the request sets is published through the links concerned. `ask`: if an edit puts photos into a
+                 *     shared album, nothing changes and the answer is 409 `shown_through_link`. Otherwise the change is made in the
+                 *     library, and `/api/v1/held-changes` lists it as not shared yet.
                  */
                 share?: "ask" | "yes";
             };
@@ -13189,6 +13172,40 @@ export interface operations {
             default: components["responses"]["Problem"];
         };
     };
+    photo_sharing: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description The photo's id
+                 * @example 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PhotoSharing"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
     sidecar: {
         parameters: {
             query?: never;
@@ -13351,9 +13368,9 @@ export interface operations {
         parameters: {
             query?: {
                 /**
-                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
+                 * @description `yes`: what the request sets is published through the links concerned. `ask`: if an edit puts photos into a
+                 *     shared album, nothing changes and the answer is 409 `shown_through_link`. Otherwise the change is made in the
+                 *     library, and `/api/v1/held-changes` lists it as not shared yet.
                  */
                 share?: "ask" | "yes";
             };
@@ -13857,14 +13874,7 @@ export interface operations {
     };
     redo: {
         parameters: {
-            query?: {
-                /**
-                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
-                 */
-                share?: "ask" | "yes";
-            };
+            query?: never;
             header?: never;
             path?: never;
             cookie?: never;
@@ -13893,9 +13903,9 @@ export interface operations {
         parameters: {
             query?: {
                 /**
-                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
+                 * @description `yes`: what the request sets is published through the links concerned. `ask`: if an edit puts photos into a
+                 *     shared album, nothing changes and the answer is 409 `shown_through_link`. Otherwise the change is made in the
+                 *     library, and `/api/v1/held-changes` lists it as not shared yet.
                  */
                 share?: "ask" | "yes";
             };
@@ -14277,9 +14287,9 @@ export interface operations {
         parameters: {
             query?: {
                 /**
-                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
+                 * @description `yes`: what the request sets is published through the links concerned. `ask`: if an edit puts photos into a
+                 *     shared album, nothing changes and the answer is 409 `shown_through_link`. Otherwise the change is made in the
+                 *     library, and `/api/v1/held-changes` lists it as not shared yet.
                  */
                 share?: "ask" | "yes";
             };
@@ -14693,14 +14703,7 @@ export interface operations {
     };
     remove_tags: {
         parameters: {
-            query?: {
-                /**
-                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
-                 */
-                share?: "ask" | "yes";
-            };
+            query?: never;
             header?: never;
             path: {
                 /**
@@ -14734,14 +14737,7 @@ export interface operations {
     };
     rename_tags: {
         parameters: {
-            query?: {
-                /**
-                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
-                 */
-                share?: "ask" | "yes";
-            };
+            query?: never;
             header?: never;
             path: {
                 /**
@@ -14848,14 +14844,7 @@ export interface operations {
     };
     answer_proposals: {
         parameters: {
-            query?: {
-                /**
-                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
-                 */
-                share?: "ask" | "yes";
-            };
+            query?: never;
             header?: never;
             path?: never;
             cookie?: never;
@@ -15473,14 +15462,7 @@ export interface operations {
     };
     undo: {
         parameters: {
-            query?: {
-                /**
-                 * @description `ask`: if a link would show more photos, nothing changes and the answer is 409 `shown_through_link`. `yes`: the
-                 *     change is made. The default is `ask` for renaming or removing a label, for keeping the best photo and for
-                 *     proposals. Other changes are made, unless a link would show a photo that is hidden or in the trash.
-                 */
-                share?: "ask" | "yes";
-            };
+            query?: never;
             header?: never;
             path?: never;
             cookie?: never;

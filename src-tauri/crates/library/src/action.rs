@@ -1,31 +1,28 @@
-//! Writes what a person does as one action, after the gate has allowed all of it.
+//! Writes what a person does as one action, and publishes it if the person says so.
 
 mod batches;
 
 use bytes::Bytes;
 use kinfolio_catalog::{EditContext, LibraryEdit};
 use kinfolio_core::error::Result;
-use kinfolio_core::gate::{Cause, Gate, Share};
+use kinfolio_core::writing::publishing::{self, Share};
 use kinfolio_core::writing::submit::{Done, undoable_context};
+use kinfolio_environment::threads::block_in_place;
 
 use crate::Library;
 
-/// Edits that may be written. One undo reverts them all.
+/// Edits to write. One undo reverts them all.
 pub(crate) struct Action {
     parts: Vec<Vec<Bytes>>,
-    cause: Cause,
+    /// The edits again, if what they set is published.
+    shared: Option<Vec<LibraryEdit>>,
     /// The number of files that change.
     files: u64,
 }
 
 impl Action {
-    /// # Errors
-    /// [`kinfolio_core::gate::ShowsMore`], or the catalogue cannot be read.
-    pub(crate) async fn allowed(
-        library: &Library,
-        edits: Vec<LibraryEdit>,
-        share: Share,
-    ) -> Result<Self> {
+    /// An action that changes only the library.
+    pub(crate) fn new(library: &Library, edits: &[LibraryEdit]) -> Self {
         let files = |edit: &LibraryEdit| match edit {
             LibraryEdit::Change { photos, .. } | LibraryEdit::Found { photos, .. } => photos.len(),
             _ => 0,
@@ -34,11 +31,29 @@ impl Action {
             phone: library.phone,
             ..undoable_context()
         };
-        let payloads = Vec::from_iter(edits.iter().map(|edit| edit.encode_on(context)));
-        Ok(Self {
-            cause: Box::pin(Gate::of(library.core()).ask(share, &payloads)).await?,
+        Self {
             files: edits.iter().map(files).sum::<usize>() as u64,
-            parts: batches::split(payloads),
+            parts: batches::split(edits.iter().map(|edit| edit.encode_on(context)).collect()),
+            shared: None,
+        }
+    }
+
+    /// An action on photos that the person has chosen, and can therefore share.
+    ///
+    /// # Errors
+    /// [`publishing::ShowsMore`], or the catalogue cannot be read.
+    pub(crate) fn on_chosen(
+        library: &Library,
+        edits: Vec<LibraryEdit>,
+        share: Share,
+    ) -> Result<Self> {
+        if share == Share::Ask {
+            block_in_place(|| publishing::expect_nothing_to_ask(&library.core().view(), &edits))?;
+        }
+        let action = Self::new(library, &edits);
+        Ok(Self {
+            shared: (share == Share::Yes).then_some(edits),
+            ..action
         })
     }
 
@@ -58,13 +73,12 @@ impl Action {
 
     /// The same for a caller that holds the lock against undoing.
     pub(crate) async fn write_locked(self, library: &Library, photos: u64) -> Result<Done> {
-        batches::write(
-            library,
-            &self.cause,
-            self.parts,
-            self.files.max(photos),
-            photos,
-        )
-        .await
+        let shared = self.shared.map(|edits| (library.core().view(), edits));
+        let done = batches::write(library, self.parts, self.files.max(photos), photos).await?;
+        if let Some((before, edits)) = shared {
+            publishing::share_edits(library.core(), before, edits).await?;
+        }
+        library.follow_smart_albums().await;
+        Ok(done)
     }
 }

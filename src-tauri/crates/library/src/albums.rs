@@ -11,15 +11,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kinfolio_catalog::{
-    FileHash, LabelCount, LabelKind, LabelRename, PhotoFile, Revision, SettingsChange, View,
-    instant,
+    FileHash, LabelCount, LabelKind, PhotoFile, Revision, SettingsChange, View,
 };
 use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::gate::sent;
 use kinfolio_core::reading::query::{self, Found, QueryError};
-use kinfolio_core::reading::{labels, photo};
+use kinfolio_core::reading::{albums, labels, photo};
 use kinfolio_core::writing::submit::CommitState;
+use kinfolio_environment::now_ms;
 use parking_lot::Mutex;
 use tokio::time::Instant;
 
@@ -28,6 +27,7 @@ use crate::household::change_settings;
 use crate::messages::SMART_ALBUM_ABOUT_HOME;
 
 pub use kinfolio_catalog::album::{Album, AlbumOrder, AlbumSetting};
+pub use kinfolio_core::reading::albums::query;
 pub use overview::{Overview, overview};
 
 /// The photos of this many albums are kept in memory.
@@ -50,14 +50,7 @@ struct Cached {
 }
 
 /// The photos of an album in its order. Hidden photos are never among them.
-#[derive(Clone)]
-pub(crate) struct Members {
-    pub(crate) all: Arc<[FileHash]>,
-    /// Those that its links show.
-    pub(crate) shared: Arc<[FileHash]>,
-    /// How many its links hold back until somebody agrees to new names of places.
-    pub(crate) waiting: usize,
-}
+pub(crate) type Members = Arc<[FileHash]>;
 
 /// An album in the household's list.
 #[derive(Clone, Debug)]
@@ -66,6 +59,8 @@ pub struct Listed {
     pub name: String,
     /// Number of photos that were added to it, without the trash.
     pub count: u64,
+    /// Whether it has a link that works, through a PC or in a cloud.
+    pub is_shared: bool,
     /// Its settings.
     pub album: Album,
     /// Its chosen cover, unless that photo has left it.
@@ -94,6 +89,7 @@ pub async fn list(library: &Library, of_whole_photos: bool) -> Result<Vec<Listed
     let counts = counts(library, of_whole_photos).await?;
     let settings = settings(library)?;
     let read = move |view: &View| {
+        let in_cloud = crate::cloud_links::shared_albums(view)?;
         let listed = counts.into_iter().map(|label| {
             let album = settings.get(&label.name).cloned().unwrap_or_default();
             let cover = album.cover.map(|id| view.photo(&id)).transpose()?.flatten();
@@ -101,6 +97,8 @@ pub async fn list(library: &Library, of_whole_photos: bool) -> Result<Vec<Listed
                 !photo.trashed && (album.search.is_some() || photo.albums.contains(&label.name))
             };
             Ok(Listed {
+                is_shared: in_cloud.contains(&label.name)
+                    || album.links.values().any(|link| !link.is_expired(now_ms())),
                 cover: cover.filter(belongs),
                 name: label.name,
                 count: label.count,
@@ -129,15 +127,6 @@ async fn counts(library: &Library, of_whole_photos: bool) -> Result<Vec<LabelCou
     Ok(counts)
 }
 
-/// The query for the photos of an album.
-pub fn query(name: &str, album: &Album) -> String {
-    let added = query::term("album", name);
-    match &album.search {
-        Some(search) => format!("({added} OR ({search})) -is:trashed"),
-        None => added,
-    }
-}
-
 /// An album's name in the household's spelling.
 pub(crate) async fn known(library: &Library, name: &str) -> Result<String> {
     let list = LabelKind::Albums;
@@ -164,7 +153,7 @@ pub(crate) async fn checked(
         match setting {
             AlbumSetting::Cover(Some(id)) => drop(photo::photo(library.core(), *id).await?),
             AlbumSetting::Search(search @ Some(alone)) => {
-                // A link must not begin to show photos from home because fewer of them tell where that is.
+                // Photos from home must not join an album for other people because fewer of them tell where that is.
                 if query::parse(library.core(), alone)?.may_ask_for_homes(alone) {
                     let said = SMART_ALBUM_ABOUT_HOME.into();
                     return Err(LibraryError::BadQuery(QueryError { at: 0, said }));
@@ -181,7 +170,7 @@ pub(crate) async fn checked(
     Ok(name)
 }
 
-/// A new search may make links show more, so it goes through `edit::album`.
+/// Records settings that are known to be valid.
 pub(crate) async fn write(
     library: &Library,
     name: &str,
@@ -210,7 +199,7 @@ pub async fn reorder(
     before: Option<FileHash>,
 ) -> Result<CommitState> {
     let name = known(library, name).await?;
-    let now = members(library, &name).await?.all;
+    let now = members(library, &name).await?;
     let at = now
         .iter()
         .position(|id| Some(*id) == before)
@@ -243,7 +232,7 @@ pub async fn reorder(
 /// # Errors
 /// The album is unknown, or the index fails.
 pub async fn page(library: &Library, name: &str, from: usize, limit: usize) -> Result<Found> {
-    let all = members(library, &known(library, name).await?).await?.all;
+    let all = members(library, &known(library, name).await?).await?;
     page_of(library.core(), all, from, limit).await
 }
 
@@ -271,11 +260,6 @@ pub(crate) async fn page_of(
     core.read(read).await
 }
 
-/// The photos that the links of the album with exactly this name show.
-pub(crate) async fn shared(library: &Library, name: &str) -> Result<Arc<[FileHash]>> {
-    Ok(members(library, name).await?.shared)
-}
-
 /// The photos of the album with exactly this name.
 pub(crate) async fn members(library: &Library, name: &str) -> Result<Members> {
     let library = &library.without_hidden();
@@ -287,72 +271,9 @@ pub(crate) async fn members(library: &Library, name: &str) -> Result<Members> {
             _ => cached.revision,
         }
     };
-    let found = query::all(library.searcher(), &query(name, &album), true).await?;
-    // This comes before the search below. Otherwise a photo that is analysed between the two would pass both.
-    let unanalysed = match album.search.clone() {
-        Some(search) => {
-            let (searcher, name, found) =
-                (library.searcher().clone(), name.to_owned(), found.clone());
-            let read =
-                move |view: &View| sent::unanalysed(&searcher, view, (&name, &search), &found);
-            library.core().read(read).await?
-        }
-        None => HashSet::new(),
-    };
-    let matching = match &album.search {
-        Some(search) => query::all(library.searcher(), search, true).await?,
-        None => Vec::new(),
-    };
-    let waiting = match &album.search {
-        Some(search) => {
-            let (view, name) = (library.core().view(), name.to_owned());
-            Box::pin(sent::waiting(
-                library.searcher(),
-                &view,
-                (&name, search),
-                &found,
-            ))
-            .await?
-        }
-        None => HashSet::new(),
-    };
-    let label = LabelRename {
-        list: LabelKind::Albums,
-        from: name.to_owned(),
-        to: None,
-    };
-    let read = move |view: &View| {
-        // If this album has no photos, the search finds an album whose name differs only in case.
-        let mut members = view.labelled(&label)?;
-        members.extend(matching);
-        let mut photos = Vec::with_capacity(found.len());
-        for id in found {
-            if members.contains(&id)
-                || view
-                    .files_of_photo(&id)?
-                    .iter()
-                    .any(|file| members.contains(file))
-            {
-                photos.push(id);
-            }
-        }
-        in_order(view, &album, photos)
-    };
-    let all: Arc<[FileHash]> = library.core().read(read).await?.into();
-    let shared = if waiting.is_empty() && unanalysed.is_empty() {
-        all.clone()
-    } else {
-        all.iter()
-            .copied()
-            .filter(|id| !waiting.contains(id) && !unanalysed.contains(id))
-            .collect()
-    };
-    let waiting = all.iter().filter(|id| waiting.contains(id)).count();
-    let photos = Members {
-        all,
-        shared,
-        waiting,
-    };
+    let photos: Members = albums::members(library.searcher(), name, album)
+        .await?
+        .into();
     let mut cached = library.inner.albums.0.lock();
     if cached.revision == revision {
         if cached.photos.len() >= CACHED_MAX {
@@ -363,44 +284,4 @@ pub(crate) async fn members(library: &Library, name: &str) -> Result<Members> {
             .insert(name.to_owned(), (Instant::now(), photos.clone()));
     }
     Ok(photos)
-}
-
-/// Sorts photos that are given newest first by their local times.
-fn in_order(view: &View, album: &Album, photos: Vec<FileHash>) -> Result<Vec<FileHash>> {
-    let timed = photos.into_iter().map(|id| Ok((id, view.taken_at(&id)?)));
-    let mut timed = timed.collect::<Result<Vec<_>>>()?;
-    instant::sort_newest_first(&mut timed, |(_, taken_at)| *taken_at);
-    let mut photos = Vec::from_iter(timed.into_iter().map(|(id, _)| id));
-    if album.order != AlbumOrder::Newest {
-        photos.reverse();
-    }
-    match album.order {
-        AlbumOrder::Oldest | AlbumOrder::Newest => {}
-        AlbumOrder::Name => {
-            let names = photos
-                .iter()
-                .map(|id| Ok((*id, view.photo(id)?.map(|photo| natural(&photo.name)))));
-            let names = names.collect::<Result<HashMap<_, _>>>()?;
-            photos.sort_by_key(|id| &names[id]);
-        }
-        AlbumOrder::Manual => {
-            let places: HashMap<_, _> = album.sequence.iter().zip(0_usize..).collect();
-            photos.sort_by_key(|id| places.get(id).copied().unwrap_or(usize::MAX));
-        }
-    }
-    Ok(photos)
-}
-
-/// A key that sorts `Scan 2` before `scan 10`.
-fn natural(name: &str) -> String {
-    let letters: Vec<char> = name.to_lowercase().chars().collect();
-    let runs = letters.chunk_by(|one, other| one.is_ascii_digit() == other.is_ascii_digit());
-    let padded = |run: &[char]| {
-        if run[0].is_ascii_digit() {
-            format!("{:0>20}", String::from_iter(run))
-        } else {
-            String::from_iter(run)
-        }
-    };
-    runs.map(padded).collect()
 }

@@ -28,7 +28,6 @@ use kinfolio_tidy::look_alikes;
 
 use crate::Library;
 use crate::action::Action;
-use crate::edit::Share;
 
 /// Most groups on one page.
 pub const GROUPS_MAX: usize = 500;
@@ -162,7 +161,6 @@ pub async fn keep(
     kept: FileHash,
     mut others: Vec<FileHash>,
     of_whole_photos: bool,
-    share: Share,
 ) -> Result<(Done, Vec<String>)> {
     others.sort_unstable();
     others.dedup();
@@ -183,7 +181,7 @@ pub async fn keep(
     };
     let mut edits = merged.gains;
     edits.extend(changes(&merged.replaced, &trash));
-    let action = Action::allowed(library, edits, share).await?;
+    let action = Action::new(library, &edits);
     Ok((action.write(library, count).await?, merged.stayed))
 }
 

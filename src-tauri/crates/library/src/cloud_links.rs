@@ -11,11 +11,12 @@ mod upload;
 
 use kinfolio_access::{Grant, secrets};
 use kinfolio_backup::link_files::{self, LinkFolder};
-use kinfolio_catalog::LibraryEdit;
 use kinfolio_catalog::cloud_link::{CloudLink, Contents, Step};
+use kinfolio_catalog::{LibraryEdit, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::tasks::jobs::Jobs;
 use kinfolio_core::writing::submit::{CommitState, edit_context, send};
+use kinfolio_environment::now_ms;
 use tokio_util::sync::CancellationToken;
 
 use crate::Library;
@@ -42,11 +43,13 @@ pub(crate) struct State {
 pub struct Listed {
     /// What the ledger records.
     pub link: CloudLink,
+    /// The current name of its album. `None` if it has none, or if that was removed.
+    pub album: Option<String>,
     /// Whether it was revoked or has expired.
     pub has_ended: bool,
     /// Whether its visitors see more than they should, until its files are deleted.
     pub shows_too_much: bool,
-    /// How many of its photos were hidden, trashed or purged, and are still in the cloud.
+    /// How many of its photos were taken away, and are still in the cloud.
     pub photos_to_remove: usize,
 }
 
@@ -86,12 +89,27 @@ pub async fn list(library: &Library) -> Result<Vec<Listed>> {
         } else {
             0
         },
+        album: due.album,
         link: due.link,
     };
     Ok(removal::plan(library)
         .await?
         .into_iter()
         .map(listed)
+        .collect())
+}
+
+/// The albums that have a link in a cloud that works.
+pub(crate) fn shared_albums(view: &View) -> Result<Vec<String>> {
+    let (mut lists, orphaned) = (view.link_lists()?, view.orphaned_links()?);
+    let links = view.cloud_links()?.into_iter();
+    let open = links.filter(|link| {
+        !link.progress.is_revoked
+            && link.contents.expires_ms > now_ms()
+            && !orphaned.contains(&LinkId(link.id))
+    });
+    Ok(open
+        .filter_map(|link| lists.remove(&LinkId(link.id))?.album)
         .collect())
 }
 

@@ -1,10 +1,9 @@
 //! Changes photos. Up to [`PHOTOS_MAX`] change in one atomic batch, and more in parts.
 
-use kinfolio_catalog::{LabelKind, LibraryEdit, PhotoChange, SettingsChange, WallTime};
+use kinfolio_catalog::{LabelKind, PhotoChange, WallTime};
 use kinfolio_common::limits::CHANGE_LABELS_MAX;
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
-use kinfolio_core::gate::Gate;
 use kinfolio_core::reading::labels;
 use kinfolio_core::reading::selection::selected;
 use kinfolio_core::reading::whole_photos::SelectedFiles;
@@ -15,17 +14,17 @@ use crate::albums::{self, AlbumSetting};
 use crate::error::EditError;
 use crate::{Library, fields, pictures};
 
-pub use kinfolio_core::gate::Share;
 pub use kinfolio_core::reading::near_misses;
 pub use kinfolio_core::reading::selection::{PHOTOS_MAX, Selection};
+pub use kinfolio_core::writing::publishing::Share;
 pub use kinfolio_core::writing::submit::{CommitState, Done};
 
 /// Applies `change` to every photo of `selection`, or to none: everything is checked first. Only a change of more than
 /// [`PHOTOS_MAX`] photos can stop halfway. The catalogue shows the change when this returns.
 ///
 /// # Errors
-/// A value is out of range, a photo is unknown, the query is invalid, a link would show more, or the ledger cannot
-/// write.
+/// A value is out of range, a photo is unknown, the query is invalid, the person wants to be asked first, or the ledger
+/// cannot write.
 pub async fn apply(
     library: &Library,
     selection: Selection,
@@ -51,7 +50,7 @@ pub async fn apply(
         };
         edits.extend(changes(&copies.await?, &hiding));
     }
-    let action = Action::allowed(library, edits, share).await?;
+    let action = Action::on_chosen(library, edits, share)?;
     let done = action.write(library, count).await?;
     if change.hidden == Some(true) {
         // The map and the facets come from the index alone. If that fails, the edit is still made.
@@ -63,24 +62,13 @@ pub async fn apply(
 /// Changes settings of an album.
 ///
 /// # Errors
-/// The album or the cover is unknown, a value is not valid, a link would show more, or the
-/// ledger cannot write.
+/// The album or the cover is unknown, a value is not valid, or the ledger cannot write.
 pub async fn album(
     library: &Library,
     name: &str,
     settings: Vec<AlbumSetting>,
-    share: Share,
 ) -> Result<CommitState> {
     let name = albums::checked(library, name, &settings).await?;
-    let change = SettingsChange {
-        albums: settings
-            .iter()
-            .map(|setting| (name.clone(), setting.clone()))
-            .collect(),
-        ..SettingsChange::default()
-    };
-    let payloads = [LibraryEdit::Settings(change.checked()?).encode()];
-    Box::pin(Gate::of(library.core()).ask(share, &payloads)).await?;
     albums::write(library, &name, settings).await
 }
 

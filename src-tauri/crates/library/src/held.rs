@@ -1,4 +1,5 @@
-//! The list of the changes that the gate has held, as a caller may see and answer it.
+//! What waits for a person: the changes that are not shared yet, and the edits of other branches that would unhide a
+//! photo. Both are listed and answered together.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,6 +7,7 @@ use kinfolio_catalog::{FileHash, Held, HeldId, LibraryEdit, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::writing::held;
 use kinfolio_core::writing::submit::CommitState;
+pub use kinfolio_sharing::unshared;
 
 use crate::Library;
 
@@ -15,10 +17,12 @@ const NAMED_MAX: usize = 3;
 /// The changes that wait.
 #[derive(Debug, Default)]
 pub struct List {
-    /// The ids of all that the caller may see, the oldest first.
+    /// The ids of all that the caller may see: first the held edits, the oldest first, and then the other changes.
     pub ids: Vec<HeldId>,
-    /// The first of them.
+    /// The first of the held edits.
     pub first: Vec<Described>,
+    /// The first of the changes that are not shared yet.
+    pub unshared: Vec<unshared::Change>,
     /// How many further ones are about hidden photos.
     pub hidden: u64,
 }
@@ -45,18 +49,30 @@ pub(crate) async fn count(library: &Library) -> Result<u64> {
         1..=EXACT_MAX => Ok(held::list(view)?.len() as u64),
         count => Ok(count),
     };
-    library.with_hidden().core().read(read).await
+    let held = library.with_hidden().core().read(read).await?;
+    Ok(held + unshared::count(&library.inner.sharing).await?)
 }
 
-/// Lists the changes that wait, and describes the first `limit`.
+/// Lists the changes that wait, or those of one album, and describes the first `limit`.
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn list(library: &Library, limit: usize) -> Result<List> {
-    // A link may have expired while no worker was running.
-    if !library.inner.is_node {
-        held::release(library.core()).await;
-    }
+pub async fn list(library: &Library, album: Option<String>, limit: usize) -> Result<List> {
+    let (mut list, album) = match album {
+        Some(name) => (
+            List::default(),
+            Some(crate::albums::known(library, &name).await?),
+        ),
+        None => (held_edits(library, limit).await?, None),
+    };
+    list.unshared = unshared::list(&library.inner.sharing, album.as_deref()).await?;
+    list.ids
+        .extend(list.unshared.iter().map(|change| change.id));
+    list.unshared.truncate(limit - list.first.len());
+    Ok(list)
+}
+
+async fn held_edits(library: &Library, limit: usize) -> Result<List> {
     let shows_hidden = library.shows_hidden;
     let read = move |view: &View| {
         let devices = BTreeMap::from_iter(view.devices()?);
@@ -98,7 +114,7 @@ fn describe(view: &View, held: Held, device: Option<String>) -> Result<Described
     })
 }
 
-/// Applies or discards changes. Returns how many of them still waited, and may be seen by the caller.
+/// Applies and shares changes, or discards them and leaves them out. Returns how many of them still waited, and may be seen by the caller.
 ///
 /// # Errors
 /// The ledger cannot write.
@@ -107,9 +123,15 @@ pub async fn answer(
     ids: BTreeSet<HeldId>,
     applies: bool,
 ) -> Result<(u64, CommitState)> {
+    let (shared, state) = unshared::answer(&library.inner.sharing, &ids, applies).await?;
     let shows_hidden = library.shows_hidden;
     let is_chosen = move |view: &View, held: &Held| {
         Ok(ids.contains(&held.change.id) && (shows_hidden || !held::is_about_hidden(view, held)?))
     };
-    held::answer(library.core(), applies, is_chosen).await
+    Ok(
+        match held::answer(library.core(), applies, is_chosen).await? {
+            (0, _) => (shared, state),
+            (held, state) => (shared + held, state),
+        },
+    )
 }

@@ -53,7 +53,6 @@ pub async fn of(library: &Library, among: Among, count: usize, purpose: Purpose)
         }
         Among::Album(name) => albums::members(&library, &albums::known(&library, &name).await?)
             .await?
-            .all
             .to_vec(),
         Among::Photos(ids) => ids,
     };

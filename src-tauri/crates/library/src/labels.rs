@@ -10,7 +10,6 @@ use kinfolio_core::writing::submit::Done;
 
 use crate::Library;
 use crate::action::Action;
-use crate::edit::Share;
 use crate::error::EditError;
 
 pub use kinfolio_core::reading::labels::{as_known, is_same_name, known, list, shared_albums};
@@ -27,7 +26,7 @@ pub async fn make(library: &Library, list: LabelKind, label: &str) -> Result<Don
     }
     let edits = vec![LibraryEdit::LabelMade { list, label }];
     // It has no photos that a link could show.
-    let action = Action::allowed(library, edits, Share::Yes).await?;
+    let action = Action::new(library, &edits);
     action.write(library, 0).await
 }
 
@@ -42,7 +41,6 @@ pub async fn rename(
     list: LabelKind,
     from: &str,
     to: Option<&str>,
-    share: Share,
 ) -> Result<Done> {
     let to = to.map(|to| list.label(to)).transpose()?;
     let from = list.label(from)?;
@@ -65,7 +63,7 @@ pub async fn rename(
     for one in &labels {
         moved.check_new_name(&one.name)?;
     }
-    let action = Action::allowed(library, vec![LibraryEdit::LabelMoved(moved)], share).await?;
+    let action = Action::new(library, &[LibraryEdit::LabelMoved(moved)]);
     action.write(library, photos).await
 }
 

@@ -118,6 +118,7 @@ struct Inner {
     ingest: kinfolio_ingest::Ingest,
     replication: kinfolio_replication::Replication,
     tidy: kinfolio_tidy::Tidy,
+    sharing: kinfolio_sharing::Sharing,
     events: broadcast::Sender<Event>,
     /// Whether this process stays open and runs all workers, unlike a short command.
     is_node: bool,
@@ -160,6 +161,14 @@ impl Library {
         Self {
             phone: grant.scope.is_phone().then(|| phones::id_of(grant)),
             ..self.clone()
+        }
+    }
+
+    /// Records what an edit has taken out of shared smart albums, in a short command, which runs no worker for that.
+    async fn follow_smart_albums(&self) {
+        if !self.inner.is_node {
+            // The edit is made either way, and visitors do not get these photos.
+            let _ = kinfolio_sharing::lists::follow_searches(&self.inner.sharing).await;
         }
     }
 

@@ -8,15 +8,17 @@
 mod error;
 mod visit;
 
-use kinfolio_access::password;
-use kinfolio_catalog::Span;
+use kinfolio_access::{Credential, Grant, password};
+pub use kinfolio_catalog::LinkId;
 use kinfolio_catalog::album::{AlbumSetting, Link, LinkHash};
-use kinfolio_common::hex_id;
+use kinfolio_catalog::{EditContext, FileHash, LibraryEdit, SenderId, SettingsChange, Span, View};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::household::settings::settings;
-use kinfolio_core::writing::held;
-use kinfolio_core::writing::submit::CommitState;
+use kinfolio_core::writing::publishing::{self, Audience};
+use kinfolio_core::writing::submit::{CommitState, edit_context, send};
 use kinfolio_environment::{now_ms, random};
+use kinfolio_sharing::lists;
+pub use kinfolio_sharing::shown::Shown;
 use sha2::{Digest, Sha256};
 
 use crate::{Library, albums};
@@ -26,11 +28,6 @@ pub use visit::Visit;
 
 /// Most links of a household, including expired ones.
 const LINKS_MAX: usize = 1_000;
-
-hex_id!(
-    /// The beginning of a link's hash. It gives no access.
-    LinkId, 8, "a link id"
-);
 
 /// What a new link allows.
 #[derive(Clone, Debug)]
@@ -60,12 +57,12 @@ pub struct Listed {
 impl Listed {
     /// Its id.
     pub fn id(&self) -> LinkId {
-        LinkId(std::array::from_fn(|at| self.hash[at]))
+        LinkId::of(&self.hash)
     }
 
     /// Whether its time is over.
     pub fn is_expired(&self) -> bool {
-        self.link.expires_ms <= now_ms()
+        self.link.is_expired(now_ms())
     }
 }
 
@@ -90,13 +87,14 @@ pub fn list(library: &Library) -> Result<Vec<Listed>> {
     Ok(links)
 }
 
-/// Creates a link with a secret of 128 random bits. Returns its address, which is known only now.
+/// Creates a link with a secret of 128 random bits, and publishes the album as it is. Returns its address, which is known only now.
 ///
 /// # Errors
 /// The household has no public address, the album is unknown, the password is too short, or the ledger cannot write.
 pub async fn create(
     library: &Library,
     new: NewLink,
+    maker: Grant,
 ) -> Result<(String, Listed, CommitState), LinkError> {
     let address = settings(library.core())
         .public_address
@@ -116,17 +114,28 @@ pub async fn create(
     let link = Link {
         created_ms,
         expires_ms: created_ms.saturating_add_unsigned(new.lifetime.as_seconds() * 1000),
+        has_expired: false,
         password_hash,
         uploads: new.uploads,
         originals: new.originals,
     };
     let hash = hash(&secret);
-    let state = albums::write(
-        library,
-        &album,
-        vec![AlbumSetting::Link(hash, Some(link.clone()))],
-    )
-    .await?;
+    let audience = Audience {
+        link: LinkId::of(&hash),
+        album: album.clone(),
+        gets_originals: link.originals,
+    };
+    let photos = lists::to_publish(library.searcher(), &album).await?;
+    let publication = lists::publication(library.searcher(), audience, photos).await?;
+    let change = SettingsChange {
+        albums: vec![(album.clone(), AlbumSetting::Link(hash, Some(link.clone())))],
+        ..SettingsChange::default()
+    };
+    let edit = LibraryEdit::Settings(change.checked().map_err(LibraryError::from)?);
+    let state = send(library.core(), vec![edit.encode_on(context_of(maker))])
+        .await?
+        .settled;
+    publishing::write(library.core(), vec![publication]).await?;
     // Browsers do not send the part after `#`, so it is in no proxy's log.
     Ok((
         format!("{address}/share#{secret}"),
@@ -135,7 +144,7 @@ pub async fn create(
     ))
 }
 
-/// Revokes a link: here at once, on other devices when they learn of it. What has waited for it is applied.
+/// Revokes a link: here at once, on other devices when they learn of it.
 ///
 /// # Errors
 /// There is no such link, or the ledger cannot write.
@@ -145,7 +154,56 @@ pub async fn revoke(library: &Library, id: LinkId) -> Result<CommitState, LinkEr
         .find(|listed| listed.id() == id)
         .ok_or(LinkError::Unknown)?;
     let revocation = vec![AlbumSetting::Link(listed.hash, None)];
-    let state = albums::write(library, &listed.album, revocation).await?;
-    held::release(library.core()).await;
-    Ok(state)
+    Ok(albums::write(library, &listed.album, revocation).await?)
+}
+
+/// The context of the edit that makes a link. It names the phone or token, so that the link ends with it.
+pub(crate) fn context_of(maker: Grant) -> EditContext {
+    let is_token = matches!(maker.credential, Credential::Token(_));
+    EditContext {
+        phone: is_token.then(|| crate::phones::id_of(maker)),
+        ..edit_context()
+    }
+}
+
+/// The links, through a PC or in a cloud, that end with the token that has this hash.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub fn made_by(library: &Library, token: &[u8; 32]) -> Result<Vec<LinkId>> {
+    let mut lists = library.core().view().link_lists()?;
+    lists.retain(|_, link| {
+        link.list
+            .maker
+            .is_some_and(|SenderId(maker)| token.starts_with(&maker))
+    });
+    Ok(lists.into_keys().collect())
+}
+
+/// The albums whose links through a PC show a photo now.
+///
+/// # Errors
+/// The photo is unknown, or the catalogue or the index cannot be read.
+pub async fn albums_showing(library: &Library, id: FileHash) -> Result<Vec<String>> {
+    kinfolio_core::reading::photo::photo(library.core(), id).await?;
+    let read = move |view: &View| {
+        let mut publishing = Vec::new();
+        for audience in publishing::audiences(view)? {
+            publishing.extend(view.published(audience.link, &id)?.map(|_| audience));
+        }
+        Ok((view.current(&id)?, publishing))
+    };
+    let (id, audiences) = library.core().read(read).await?;
+    let mut albums = Vec::new();
+    for Audience { link, album, .. } in audiences {
+        if albums.last() != Some(&album)
+            && lists::of(&library.inner.sharing, link, &album)
+                .await?
+                .photos
+                .contains_key(&id)
+        {
+            albums.push(album);
+        }
+    }
+    Ok(albums)
 }

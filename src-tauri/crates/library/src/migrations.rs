@@ -15,6 +15,7 @@ mod held_changes;
 mod in_place;
 mod name_dates;
 mod old_files;
+mod published_lists;
 mod purges;
 mod reports;
 mod transfers;
@@ -31,6 +32,7 @@ use kinfolio_core::Core;
 use kinfolio_core::error::{Code, FeatureError, Result, node_error};
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
+use kinfolio_core::reading::query::Searcher;
 use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{self, Errors, Next, Trigger, Worker};
 use serde::{Deserialize, Serialize};
@@ -52,6 +54,7 @@ const MIGRATIONS: &[Step] = &[
     Step::Ledger(|core| reports::record(core).boxed()),
     Step::Ledger(|core| held_changes::record(core).boxed()),
     Step::Background(|core| name_dates::record(core).boxed()),
+    Step::Search(|searcher| published_lists::record(searcher).boxed()),
 ];
 
 /// One migration.
@@ -61,6 +64,8 @@ enum Step {
     /// Writes edits, if possible before the features start. It waits while this device may not write, for example after
     /// a restore. The library opens meanwhile, and the later steps do not wait for it.
     Ledger(WriteEdits),
+    /// As [`Step::Ledger`], for work that needs searches. It runs before any folder is scanned.
+    Search(for<'a> fn(&'a Searcher) -> BoxFuture<'a, Result<bool>>),
     /// As [`Step::Ledger`], for work that is too slow or needs other devices, so that no start waits for it.
     Background(WriteEdits),
 }
@@ -159,23 +164,34 @@ impl Migrating {
         reports::read(layout)
     }
 
-    /// Runs the steps that can write to the ledger now, and leaves the others to the worker.
-    pub(crate) async fn continue_in(mut self, core: &Core) {
+    /// Runs the steps that can write to the ledger now.
+    pub(crate) async fn write_now(&mut self, core: &Core) {
         // The library opens also on a full disk. The worker tries again, and logs why it fails.
-        let _ = self.write_edits(core, false).await;
+        let _ = self.write_edits(core, None, false).await;
+    }
+
+    /// The same, and leaves the other steps to the worker.
+    pub(crate) async fn continue_in(mut self, searcher: &Searcher) {
+        let _ = self.write_edits(searcher, Some(searcher), false).await;
         if !self.0.unfinished.is_empty() {
-            worker::start(core, self);
+            worker::start(searcher, self);
         }
     }
 
-    async fn write_edits(&mut self, core: &Core, is_in_background: bool) -> Result<()> {
+    async fn write_edits(
+        &mut self,
+        core: &Core,
+        searcher: Option<&Searcher>,
+        is_in_background: bool,
+    ) -> Result<()> {
         for (position, step) in self.0.steps() {
-            let write = match step {
-                Step::Ledger(write) => write,
-                Step::Background(write) if is_in_background => write,
-                Step::Background(_) | Step::Files(_) => continue,
+            let written = match (step, searcher) {
+                (Step::Ledger(write), _) => write(core),
+                (Step::Search(write), Some(searcher)) => write(searcher),
+                (Step::Background(write), _) if is_in_background => write(core),
+                _ => continue,
             };
-            if write(core).await? {
+            if written.await? {
                 self.0.unfinished.remove(&position);
                 Progress::file(core.layout()).write(&self.0)?;
             }
@@ -184,15 +200,16 @@ impl Migrating {
     }
 }
 
-impl Worker for Migrating {
+impl Worker<Searcher> for Migrating {
     const WORK: Work = Work::Essential;
-    const ERRORS: Errors = Errors::Log("the migration of the library is not finished yet");
+    const ERRORS: Errors<Searcher> =
+        Errors::Log("the migration of the library is not finished yet");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
     /// A short command has ended by then, and the other devices have had time to connect.
     const DELAY: Duration = Duration::from_secs(5);
 
-    async fn round(&mut self, core: &Core) -> Result<Next> {
-        self.write_edits(core, true).await?;
+    async fn round(&mut self, searcher: &Searcher) -> Result<Next> {
+        self.write_edits(searcher, Some(searcher), true).await?;
         Ok(if self.0.unfinished.is_empty() {
             Next::Done
         } else {

@@ -59,7 +59,6 @@ pub async fn index(library: &Library) -> Result<Arc<Index>> {
             albums.push((listed.name, "unlisted".to_owned()));
             continue;
         };
-        let members = members.all;
         let cover = listed.cover.map(|photo| (photo.id, photo.adjustments));
         let settings = (listed.album.order, listed.album.folder, cover);
         let read = move |view: &View| Ok(tag_of(&(settings, photos_tag(view, &members)?)));

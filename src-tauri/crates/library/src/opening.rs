@@ -2,8 +2,9 @@
 
 use std::future::ready;
 use std::path::Path;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
+use crate::event::CoreEvent;
 use futures_util::FutureExt;
 use kinfolio_access::Access;
 use kinfolio_access::secrets::Secrets;
@@ -24,6 +25,7 @@ use kinfolio_ingest::Ingest;
 use kinfolio_node::{FileOptions, FileRefused, NetworkOptions};
 use kinfolio_recognition::Recognizer;
 use kinfolio_replication::{FileProvider, Replication};
+use kinfolio_sharing::Sharing;
 use tokio::runtime::Handle;
 use tokio::sync::broadcast;
 
@@ -153,32 +155,39 @@ impl Opened {
             .parts
             .start(self.link.clone(), listener(&events, Event::Core))
             .await?;
-        self.migrating.continue_in(&core).await;
+        let mut migrating = self.migrating;
+        migrating.write_now(&core).await;
         let access = Access::start(core.clone(), self.secrets, is_node);
         let backup = Backup::new(core.clone(), self.link);
         let replication = Replication::start(core.clone(), Arc::new(backup.clone()));
-        let ingest = Ingest::start(
-            core.clone(),
-            is_node,
-            listener(&events, |job| Event::Import(Box::new(job))),
-        );
         let files = Arc::new(replication.clone());
-        let imports = ingest.clone();
+        let started = Arc::new(OnceLock::<Ingest>::new());
+        let imports = started.clone();
         let previews = kinfolio_tidy::Previews::new(core.stores().previews.clone());
         let recognizer = Recognizer::new(
             core.clone(),
             self.findings,
             files.clone(),
             Arc::new(previews.clone()),
-            Arc::new(move || imports.is_importing()),
+            Arc::new(move || imports.get().is_some_and(Ingest::is_importing)),
             listener(&events, |()| Event::Recognition),
         );
+        let findings: Arc<dyn Findings> = Arc::new(recognizer.clone());
+        let searcher = Searcher::new(core.clone(), findings);
+        // Some migrations need searches. They come before a watched folder can change what an old link has shown.
+        migrating.continue_in(&searcher).await;
+        let imported = listener(&events, |job| Event::Import(Box::new(job)));
+        let ingest = started
+            .get_or_init(|| Ingest::start(core.clone(), is_node, imported))
+            .clone();
         if is_node {
             recognizer.start();
         }
-        let findings: Arc<dyn Findings> = Arc::new(recognizer.clone());
-        core.search_with(&findings);
-        let searcher = Searcher::new(core.clone(), findings);
+        let sharing = Sharing::start(
+            &searcher,
+            is_node,
+            listener(&events, |()| Event::Core(CoreEvent::Changing)),
+        );
         let exporter = Exporter::new(
             searcher.clone(),
             files,
@@ -194,6 +203,7 @@ impl Opened {
             backup,
             ingest,
             replication,
+            sharing,
             events,
             tidy: kinfolio_tidy::Tidy::new(&core, Arc::new(recognizer.clone()), previews),
             is_node,
@@ -218,7 +228,6 @@ impl Opened {
         // A short command reaches no other device, so it would take all of them for lost.
         if is_node {
             worker::start(&library, crate::household::removal::FinishingRemovals);
-            worker::start(&core, kinfolio_core::writing::held::Releasing::default());
             worker::start(&library, crate::cloud_links::RemovingLinkFiles);
             kinfolio_export::updated::start(library.exporter());
         }

@@ -11,9 +11,9 @@ use kinfolio_catalog::{
 };
 use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::gate::Share;
 use kinfolio_core::reading::selection::{Selection, resolve};
 use kinfolio_core::reading::whole_photos::SelectedFiles;
+use kinfolio_core::writing::publishing::Share;
 use kinfolio_core::writing::submit::{Done, changes};
 use kinfolio_messages::Message;
 use kinfolio_pixels::preview;
@@ -97,7 +97,7 @@ pub async fn rotate(
         };
         edits.extend(changes(&files, &change));
     }
-    let action = Action::allowed(library, edits, share).await?;
+    let action = Action::on_chosen(library, edits, share)?;
     action.write_locked(library, count).await
 }
 

@@ -13,7 +13,6 @@ use kinfolio_search::folded;
 pub use kinfolio_search::spots::Spot;
 
 use crate::action::Action;
-use crate::edit::Share;
 use crate::error::EditError;
 use crate::{Library, albums};
 
@@ -63,8 +62,7 @@ pub async fn change(library: &Library, change: PlaceChange) -> Result<CommitStat
     {
         return Err(EditError::PlaceTaken { name }.into());
     }
-    // Links leave out what an album gains by that, until somebody has reviewed it.
-    let action = Action::allowed(library, vec![LibraryEdit::Place(change)], Share::Yes).await?;
+    let action = Action::new(library, &[LibraryEdit::Place(change)]);
     Ok(action.write(library, 0).await?.settled)
 }
 
@@ -75,11 +73,11 @@ pub struct Review {
     pub album: String,
     /// Its search.
     pub search: String,
-    /// Number of its photos that its links do not show until then.
+    /// Number of its changes that are not shared yet.
     pub waiting: usize,
 }
 
-/// The smart albums about places from before the update, and those whose links leave photos out.
+/// The smart albums about places from before the update.
 ///
 /// # Errors
 /// The catalogue or the index cannot be read.
@@ -96,12 +94,10 @@ pub async fn reviews(library: &Library) -> Result<Vec<Review>> {
         let (Some(consent), Ok(query)) = (consent, query::parse(library.core(), &search)) else {
             continue;
         };
-        let waiting = if consent.is_complete() {
-            0
-        } else {
-            albums::members(library, album).await?.waiting
-        };
-        if waiting > 0 || consent.is_from_before_update() && query.names_place() {
+        if consent.is_from_before_update() && query.names_place() {
+            let waiting = kinfolio_sharing::unshared::list(&library.inner.sharing, Some(album))
+                .await?
+                .len();
             reviews.push(Review {
                 album: album.clone(),
                 search,

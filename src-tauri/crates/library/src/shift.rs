@@ -60,7 +60,7 @@ pub async fn apply(
         Ok((edits, photos))
     });
     let (edits, photos) = read.await?;
-    let action = Action::allowed(library, edits, share).await?;
+    let action = Action::on_chosen(library, edits, share)?;
     action.write_locked(library, photos).await
 }
 

@@ -1,11 +1,12 @@
-//! The photos that a person shows to others as they are now: through a link in a cloud, or on a TV.
-//!
-//! Both keep a list of ids, and both stop showing a photo by the rule of the links to albums, which is [`is_shown`].
+//! The photos that a person chooses for a link in a cloud or a TV. Both publish them as they are now.
 
-use kinfolio_catalog::{FileHash, PhotoFile, View, instant};
+use kinfolio_catalog::publication::may_be_shown;
+use kinfolio_catalog::{PhotoFile, PublishedPhoto, View, instant};
 use kinfolio_core::error::{Code, FeatureError, Result};
-use kinfolio_core::gate::sent::is_shown;
 use kinfolio_core::reading::selection::{self, Selection};
+use kinfolio_core::writing::publishing::is_in_album;
+use kinfolio_sharing::lists;
+use kinfolio_sharing::shown::{self, Shown};
 
 use crate::{Library, albums};
 
@@ -56,7 +57,7 @@ pub(crate) async fn resolve(library: &Library, chosen: Chosen) -> Result<Showing
     let (title, ids) = match chosen {
         Chosen::Album(name) => {
             let name = albums::known(library, &name).await?;
-            let ids = albums::shared(library, &name).await?.to_vec();
+            let ids = lists::to_publish(library.searcher(), &name).await?;
             (name, ids)
         }
         Chosen::Photos(photos) => (
@@ -69,7 +70,7 @@ pub(crate) async fn resolve(library: &Library, chosen: Chosen) -> Result<Showing
         let mut count = 0;
         for id in ids {
             if !view.is_part(&id)?
-                && let Some(photo) = view.photo(&id)?.filter(is_shown)
+                && let Some(photo) = view.photo(&id)?.filter(may_be_shown)
             {
                 count += 1;
                 photos.extend((count <= PHOTOS_MAX).then_some(photo));
@@ -90,8 +91,31 @@ pub(crate) async fn resolve(library: &Library, chosen: Chosen) -> Result<Showing
     Ok(Showing { title, photos })
 }
 
-/// The current version of a photo that was chosen earlier, if other people may still see it.
-pub(crate) fn still_shown(view: &View, id: &FileHash) -> Result<Option<PhotoFile>> {
-    let photo = view.photo(&view.current(id)?)?;
-    Ok(photo.filter(|photo| is_shown(photo) && !photo.purged))
+impl Showing {
+    /// The photos as they are published.
+    pub(crate) fn published(&self, view: &View) -> Result<Vec<PublishedPhoto>> {
+        let publish = |photo| {
+            Ok(PublishedPhoto {
+                is_added: is_in_album(view, photo, &self.title)?,
+                ..PublishedPhoto::of(photo)
+            })
+        };
+        self.photos.iter().map(publish).collect()
+    }
+}
+
+/// What other people get of these published photos now, in the same order.
+pub(crate) async fn all_shown(
+    library: &Library,
+    photos: Vec<PublishedPhoto>,
+) -> Result<Vec<Shown>> {
+    let core = library.core().showing_hidden(false);
+    let here = core.clone();
+    let read = move |view: &View| {
+        photos
+            .iter()
+            .filter_map(|photo| shown::of(&here, view, photo).transpose())
+            .collect()
+    };
+    core.read(read).await
 }

@@ -11,7 +11,6 @@ use kinfolio_core::writing::submit::{Done, PHOTOS_PER_PAYLOAD};
 pub use kinfolio_tidy::{Card, Days, Folder, Proposal, Reason, Step, version};
 
 use crate::action::Action;
-use crate::edit::Share;
 use crate::{Library, alike};
 
 /// What people answer.
@@ -216,8 +215,8 @@ fn answered(proposal: &Proposal, accepted: bool) -> PhotoChange {
 ///
 /// # Errors
 /// A link would show more, or the ledger cannot write.
-pub async fn carry_out(library: &Library, plan: &Plan, share: Share) -> Result<Done> {
-    let action = Action::allowed(library, plan.edits.clone(), share).await?;
+pub async fn carry_out(library: &Library, plan: &Plan) -> Result<Done> {
+    let action = Action::new(library, &plan.edits);
     action.write(library, plan.photos.len() as u64).await
 }
 

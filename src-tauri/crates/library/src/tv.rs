@@ -4,19 +4,21 @@
 //! which may travel over plain HTTP, because a TV cannot trust the household's certificate. So a ticket opens only the
 //! chosen photos, ends with the evening, and exists only in the memory of this process.
 
+use std::collections::HashSet;
 use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use kinfolio_catalog::{FileHash, PhotoFile, View};
+use kinfolio_catalog::{AlbumMark, FileHash, PublishedPhoto, View};
 use kinfolio_common::hex_id;
 use kinfolio_core::error::{Code, FeatureError, Result};
 use kinfolio_environment::{Deadline, now_ms, random};
 use parking_lot::Mutex;
 use sha2::{Digest, Sha256};
 
-use crate::Library;
-use crate::showing::{self, Chosen, still_shown};
+use crate::links::Shown;
+use crate::showing::{self, Chosen};
+use crate::{Library, albums};
 
 /// How long a code can be entered.
 pub const CODE_LIFETIME: Duration = Duration::from_mins(5);
@@ -70,7 +72,9 @@ pub struct Show {
     pub title: String,
     /// When it ends, in Unix milliseconds.
     pub ends_ms: i64,
-    photos: Arc<[FileHash]>,
+    album: Option<AlbumMark>,
+    /// Its published list. What is taken away is removed from it, so that it does not return.
+    photos: Arc<tokio::sync::Mutex<Vec<PublishedPhoto>>>,
     permit: Permit,
 }
 
@@ -192,11 +196,16 @@ pub async fn play(
 ) -> Result<Show> {
     let showing = showing::resolve(library, chosen).await?;
     let digits: String = code.chars().filter(char::is_ascii_digit).collect();
+    let view = library.core().view();
     let show = Show {
+        album: Some(&showing.title)
+            .filter(|name| !name.is_empty())
+            .map(|name| view.mark_album(name))
+            .transpose()?,
+        photos: Arc::new(showing.published(&view)?.into()),
         id: ShowId(random()),
         title: title.unwrap_or(showing.title),
         ends_ms: now_ms().saturating_add_unsigned(SHOW_LIFETIME.as_secs() * 1000),
-        photos: showing.photos.iter().map(|photo| photo.id).collect(),
         permit,
     };
     let mut screens = screens(library);
@@ -228,40 +237,67 @@ pub fn stop(library: &Library, id: ShowId) {
 }
 
 impl Show {
-    /// Its photos in their order, without those that were hidden, trashed or purged since it began.
+    /// Its photos in their order, without what was taken away since it began.
     ///
     /// # Errors
-    /// The catalogue cannot be read.
-    pub async fn photos(&self, library: &Library) -> Result<Vec<PhotoFile>> {
-        let ids = self.photos.clone();
-        let read = move |view: &View| {
-            ids.iter()
-                .filter_map(|id| still_shown(view, id).transpose())
-                .collect()
-        };
-        library.without_hidden().core().read(read).await
+    /// The catalogue or the index cannot be read.
+    pub async fn photos(&self, library: &Library) -> Result<Vec<Shown>> {
+        let mut published = self.photos.lock().await;
+        *published = self.left_of(library, published.clone()).await?;
+        showing::all_shown(library, published.clone()).await
     }
 
-    /// One of its photos.
+    /// One of its photos, by any of its versions.
     ///
     /// # Errors
     /// [`TvError::NotShown`] for every other id, whether the library has it or not.
-    pub async fn photo(&self, library: &Library, id: FileHash) -> Result<PhotoFile> {
-        let ids = self.photos.clone();
-        let read = move |view: &View| {
-            // The list names the versions that were current when the show began.
-            let is_chosen = ids.contains(&id)
-                || view
-                    .versions(&id)?
-                    .iter()
-                    .any(|version| ids.contains(version));
-            if is_chosen {
-                still_shown(view, &id)
-            } else {
-                Ok(None)
-            }
+    pub async fn photo(&self, library: &Library, id: FileHash) -> Result<Shown> {
+        let versions = library
+            .core()
+            .read(move |view| Ok(view.versions(&id)?))
+            .await?;
+        let mut published = self.photos.lock().await;
+        let at = published
+            .iter()
+            .position(|photo| versions.contains(&photo.file));
+        let at = at.ok_or(TvError::NotShown)?;
+        let left = self.left_of(library, vec![published[at].clone()]).await?;
+        published.splice(at..=at, left.clone());
+        Ok(showing::all_shown(library, left)
+            .await?
+            .pop()
+            .ok_or(TvError::NotShown)?)
+    }
+
+    /// What is left of some of its photos.
+    async fn left_of(
+        &self,
+        library: &Library,
+        photos: Vec<PublishedPhoto>,
+    ) -> Result<Vec<PublishedPhoto>> {
+        let name = self
+            .album
+            .as_ref()
+            .map(|mark| library.core().view().album_now(mark));
+        let members = match name.transpose()? {
+            Some(Some(name)) => Some(albums::members(library, &name).await?),
+            Some(None) => return Ok(Vec::new()),
+            None => None,
         };
-        let photo = library.without_hidden().core().read(read).await?;
-        Ok(photo.ok_or(TvError::NotShown)?)
+        let read = move |view: &View| {
+            let members = members.as_deref().map(HashSet::<_>::from_iter);
+            let mut left = Vec::new();
+            for photo in &photos {
+                if let Some((photo, now)) = view.still_published(photo)?
+                    && members
+                        .as_ref()
+                        .is_none_or(|members| members.contains(&now.id))
+                {
+                    left.push(photo);
+                }
+            }
+            Ok(left)
+        };
+        library.without_hidden().core().read(read).await
     }
 }

@@ -15,9 +15,8 @@ use kinfolio_core::Core;
 use kinfolio_core::copies::copy_counts::CopyCounts;
 use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::Result;
-use kinfolio_core::gate::{Gate, Share};
 use kinfolio_core::writing::large_changes;
-use kinfolio_core::writing::submit::{self, CommitState, edit_context, send_for};
+use kinfolio_core::writing::submit::{self, CommitState, edit_context, send};
 
 use crate::Library;
 use crate::error::EditError;
@@ -57,8 +56,8 @@ pub struct Undone {
 /// can be undone again.
 ///
 /// # Errors
-/// [`EditError::NothingToUndo`], a link would show more, or the ledger cannot write.
-pub async fn undo(library: &Library, share: Share) -> Result<Undone> {
+/// [`EditError::NothingToUndo`], or the ledger cannot write.
+pub async fn undo(library: &Library) -> Result<Undone> {
     // Two undos at the same time would refer to the same action.
     let _alone = library.core().writing().exclusive().await;
     let mut redo = library.inner.redo.lock().await;
@@ -81,7 +80,6 @@ pub async fn undo(library: &Library, share: Share) -> Result<Undone> {
     let undoing = |name| LibraryEdit::Undo(name).encode_on(context);
     // The actions that changed nothing count too: a second move to the trash keeps the photo there.
     let mut payloads = Vec::from_iter(idle.into_iter().chain([action.name]).map(undoing));
-    let cause = Box::pin(Gate::of(library.core()).ask(share, &payloads)).await?;
     let mut undo = payloads.split_off(payloads.len() - 1);
     let name = action.name;
     let stay = library.core().read(move |view| awaiting_purge(view, name));
@@ -91,9 +89,10 @@ pub async fn undo(library: &Library, share: Share) -> Result<Undone> {
     };
     undo.extend(submit::payloads(&stay.await?, &trash, context));
     if !payloads.is_empty() {
-        send_for(library.core(), &cause, payloads).await?;
+        send(library.core(), payloads).await?;
     }
-    let (sent, _) = send_for(library.core(), &cause, undo).await?;
+    let sent = send(library.core(), undo).await?;
+    library.follow_smart_albums().await;
     let came = library.core().read(move |view| {
         Ok((
             view.undone_by(&sent.first)?,

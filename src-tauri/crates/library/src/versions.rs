@@ -6,7 +6,7 @@ use kinfolio_catalog::{
 use kinfolio_core::Core;
 use kinfolio_core::copies::substitutes::is_within_reach;
 use kinfolio_core::error::{Code, FeatureError, LibraryError, Result};
-use kinfolio_core::gate::Share;
+use kinfolio_core::writing::publishing::Share;
 use kinfolio_core::writing::submit::Done;
 use kinfolio_tidy::Card;
 
@@ -131,8 +131,7 @@ pub async fn choose(library: &Library, id: FileHash, choice: Choice, share: Shar
         }
     });
     let photos = vec![id];
-    let action =
-        Action::allowed(library, vec![LibraryEdit::Change { photos, change }], share).await?;
+    let action = Action::on_chosen(library, vec![LibraryEdit::Change { photos, change }], share)?;
     action.write(library, 1).await
 }
 

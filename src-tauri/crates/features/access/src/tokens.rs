@@ -84,7 +84,7 @@ pub(crate) fn scope(access: &Access, hash: &TokenHash) -> Result<Scope, AccessEr
         .get(hash)
         .filter(|_| secrets::get(access, &revocation_name(hash)).is_none());
     let (token, _) = known.ok_or(AccessError::WrongToken)?;
-    if token.expires_ms.is_some_and(|expires| expires <= now) {
+    if token.is_expired(now) {
         let name = token.name.clone();
         return Err(AccessError::Expired { name });
     }
@@ -158,6 +158,7 @@ pub async fn create(
         name,
         scope,
         created_ms,
+        has_expired: false,
         expires_ms: lifetime
             .map(|span| created_ms.saturating_add_unsigned(span.as_seconds() * 1000)),
     };

@@ -19,8 +19,8 @@ use kinfolio_backup_branches::joining::read_bundle;
 use kinfolio_backup_branches::store_error;
 use kinfolio_backup_store::{BackupStore, BundleFile};
 use kinfolio_core::error::Result;
-use kinfolio_core::gate::Gate;
 use kinfolio_core::household::peers;
+use kinfolio_core::outsiders::Guard;
 use kinfolio_core::pending::{self, Finding, Listing, Source};
 use kinfolio_core::projection::updating;
 use kinfolio_core::tasks::power;
@@ -130,7 +130,7 @@ impl Bundles {
         };
         let source = &StoredBundles(store);
         let mut is_new = pending::take(
-            (node, &mut Gate::of(backup)),
+            (node, &mut Guard::of(backup)),
             source,
             &mut self.listing,
             Intake::InOrder,
@@ -143,7 +143,7 @@ impl Bundles {
             && new_blocks::fetch(backup).await.is_ok_and(|is_new| is_new)
         {
             is_new |= pending::take(
-                (node, &mut Gate::of(backup)),
+                (node, &mut Guard::of(backup)),
                 source,
                 &mut self.listing,
                 Intake::InOrder,

@@ -15,8 +15,8 @@ use kinfolio_backup_branches::{BranchRange, as_store_error, newest_branch, segme
 use kinfolio_backup_store::{BackupStore, BackupStoreError};
 use kinfolio_catalog::Held;
 use kinfolio_core::error::Result;
-use kinfolio_core::gate::Gate;
 use kinfolio_core::household::standing;
+use kinfolio_core::outsiders::Guard;
 use kinfolio_core::projection::updating;
 use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
@@ -143,7 +143,7 @@ async fn adopt_new_work(
         };
     }
     if is_new {
-        let mut adopter = Adopter::new(backup.node(), Gate::of(backup));
+        let mut adopter = Adopter::new(backup.node(), Guard::of(backup));
         adopter.accepted = accepted;
         // The chain shows neither a pending removal, nor that of a device which a restore had removed already.
         let standings = standing::read(backup)?;
@@ -319,7 +319,7 @@ async fn report(backup: &Backup, store: &BackupStore, others: &OtherBranches) ->
     Ok(())
 }
 
-/// The changes from other branches that the gate has held.
+/// The changes from other branches that the guard has held.
 async fn held_from_other_branches(backup: &Backup) -> Result<Vec<Held>> {
     let read = backup.read(|view| Ok(view.held(|change| change.is_adopted)?));
     let mut all = read.await?;

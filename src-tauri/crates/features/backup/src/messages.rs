@@ -29,7 +29,7 @@ kinfolio_messages::messages! {
     UNRECORDED = "backup.unrecorded", "{count} originals have no record in the backup: they are on the page Hidden, without their names and albums, because they may have been hidden";
     WAITING = "backup.changes_waiting", "{what}: start Kinfolio, and accept or dismiss them";
     LEFT_BY_REMOVED = "backup.left_by_removed", "the removed device {name} has left photos or changes in the backup";
-    COULD_SHOW_MORE = "backup.could_show_more", "changes from {name} could unhide photos or make a link show more";
+    COULD_SHOW_MORE = "backup.could_show_more", "changes from {name} could unhide photos";
 }
 
 /// Fills a device's name into the `{name}` of `text`. For an unknown device, `name` is the English sentence of

@@ -15,10 +15,9 @@ use std::path::Path;
 
 use bytes::Bytes;
 use futures_util::{StreamExt, TryStreamExt, stream};
-use kinfolio_catalog::{Kind, PhotoFile, TakenSource, View};
+use kinfolio_catalog::{Kind, PhotoFile, TakenSource};
 use kinfolio_common::limits::FREE_BYTES_MIN;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
-use kinfolio_core::gate::sent;
 use kinfolio_core::household::settings;
 use kinfolio_core::services::ByteStream;
 use kinfolio_environment::PerProcess;
@@ -87,10 +86,7 @@ pub async fn make(
     }
     kinfolio_core::reading::photo::expect_content(&exporter.view(), &photo)?;
     photo.name = name(&photo, purpose);
-    let is_original = leaves_as_is(&photo, keeps)?
-        && (purpose != Purpose::LinkOriginals
-            || choose_agreed_version(exporter, &mut photo).await?);
-    if !is_original {
+    if !leaves_as_is(&photo, keeps)? {
         return cleaned(exporter, photo, purpose).await;
     }
     Ok(PhotoCopy {
@@ -164,28 +160,6 @@ fn leaves_as_is(photo: &PhotoFile, keeps: Keeps) -> Result<bool> {
         (AsIs::Never, Kind::File) => return Err(ExportError::UnknownContent.into()),
         (AsIs::Never, Kind::Photo | Kind::Raw | Kind::Video) => false,
     })
-}
-
-/// Points `photo` at the version of its file that a link may send. That is an earlier version if a change of the file
-/// is held by the gate.
-///
-/// Returns false if no version may be sent as it is, or if that version is not stored here: it has been overwritten in
-/// its folder, or is on another device. The caller then makes a cleaned copy.
-async fn choose_agreed_version(exporter: &Exporter, photo: &mut PhotoFile) -> Result<bool> {
-    let shown = photo.clone();
-    let read = move |view: &View| {
-        let id = sent::version(view, &shown)?;
-        let added = id.map(|id| view.added(&id)).transpose()?.flatten();
-        Ok((id, added.map(|file| file.size)))
-    };
-    match exporter.read(read).await? {
-        (Some(id), _) if id == photo.id => Ok(true),
-        (Some(id), Some(size)) if exporter.stores().originals.holds(&id) => {
-            (photo.id, photo.size) = (id, size);
-            Ok(true)
-        }
-        _ => Ok(false),
-    }
 }
 
 /// Rewrites a video into a temporary file without its metadata, and updates `photo` to describe that file. The copy

@@ -7,6 +7,12 @@
 /// The longest edge of a visitor's picture for a whole screen, in pixels.
 const SCREEN_PX: u32 = 2560;
 
+/// Its shortest edge has at least this many, so that a panorama stays sharp when it is enlarged.
+const SCREEN_SHORT_PX: u32 = 1080;
+
+/// Phones cannot show a picture with a longer edge.
+const SCREEN_PX_MAX: u32 = 16_384;
+
 /// The first word of [`Purpose::drawn_kind`].
 pub(crate) const DRAWN: &str = "drawn";
 
@@ -21,10 +27,12 @@ pub enum Purpose {
     Send(SendOptions),
     /// A visitor downloads a photo from a link that allows originals.
     LinkOriginals,
+    /// The same, but the file contains something that is not published, such as a caption that was removed.
+    LinkCopy,
     /// A visitor downloads a photo from a link that does not allow originals.
     LinkDownload,
-    /// A visitor looks at a photo in the browser.
-    LinkScreen,
+    /// A visitor gets a smaller copy, with this longest edge in pixels.
+    LinkSmall(u32),
 }
 
 /// What the sender has chosen for [`Purpose::Send`].
@@ -67,6 +75,13 @@ pub(crate) struct Keeps {
 }
 
 impl Purpose {
+    /// A visitor looks at a picture of this size in the browser.
+    pub fn link_screen((width, height): (u32, u32)) -> Self {
+        let ratio = f64::from(width.max(height)) / f64::from(width.min(height).max(1));
+        let edge = (f64::from(SCREEN_SHORT_PX) * ratio) as u32;
+        Self::LinkSmall(edge.clamp(SCREEN_PX, SCREEN_PX_MAX))
+    }
+
     /// The row of the table for this purpose.
     #[rustfmt::skip]
     pub(crate) fn keeps(self) -> Keeps {
@@ -77,8 +92,9 @@ impl Purpose {
             Self::Export =>        (Unedited, None,            true,         true,          true,    true,  true),
             Self::Send(chosen) =>  (Never,    chosen.edge,     chosen.place, chosen.people, false,   true,  true),
             Self::LinkOriginals => (Unedited, None,            true,         false,         false,   false, false),
+            Self::LinkCopy =>      (Never,    None,            true,         false,         false,   false, false),
             Self::LinkDownload =>  (Never,    None,            false,        false,         false,   false, false),
-            Self::LinkScreen =>    (Never,    Some(SCREEN_PX), false,        false,         false,   false, false),
+            Self::LinkSmall(px) => (Never,    Some(px),        false,        false,         false,   false, false),
         };
         Keeps { as_is, edge, place, people, details, name, hidden }
     }

@@ -15,7 +15,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 use futures_util::{StreamExt, TryStreamExt, stream};
-use kinfolio_catalog::FileHash;
+use kinfolio_catalog::{FileHash, PhotoFile};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::reading::selection::Selection;
 use kinfolio_core::services::ByteStream;
@@ -45,10 +45,20 @@ pub trait DownloadPermit: Send + Sync + 'static {
     /// Whether the token or link is still valid.
     fn is_valid(&self) -> bool;
 
-    /// Whether the download may still include this photo. An excluded photo is not even named in the list of missing
-    /// files.
-    fn includes(&self, _id: FileHash) -> impl Future<Output = Result<bool>> + Send {
-        async { Ok(true) }
+    /// The record from which a file is copied now, with the purpose of that copy. `None` leaves the file out, and it is
+    /// not even named in the list of missing files.
+    fn source(
+        &self,
+        exporter: &Exporter,
+        id: FileHash,
+        purpose: Purpose,
+    ) -> impl Future<Output = Result<Option<(PhotoFile, Purpose)>>> + Send {
+        async move {
+            Ok(exporter
+                .available_record(id, purpose)
+                .await?
+                .map(|photo| (photo, purpose)))
+        }
     }
 }
 
@@ -142,13 +152,13 @@ impl<P: DownloadPermit> Zip<P> {
     /// Makes the copy of one file. Returns `None` if the file is unknown or excluded, or if the copy has failed. Only
     /// the last case is listed.
     async fn make_copy(&mut self, id: FileHash) -> Result<Option<PhotoCopy>> {
-        let photo = self.exporter.available_record(id, self.purpose).await?;
-        let (Some(photo), true) = (photo, self.permit.includes(id).await?) else {
+        let Some((photo, purpose)) = self.permit.source(&self.exporter, id, self.purpose).await?
+        else {
             return Ok(None);
         };
         let name = copy::name(&photo, self.purpose);
         let made = if self.permit.is_valid() {
-            copy::make(&self.exporter, photo, self.purpose).await
+            copy::make(&self.exporter, photo, purpose).await
         } else {
             Err(ExportError::AccessEnded.into())
         };

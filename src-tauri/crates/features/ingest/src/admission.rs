@@ -82,7 +82,7 @@ pub(crate) struct Written {
     pub(crate) added: Vec<FileHash>,
     /// The number of photos where a file filled in a missing or estimated value.
     pub(crate) completed: u64,
-    /// The files whose values differ from those of their photo, or whose change the gate holds, with the reasons.
+    /// The files whose values differ from those of their photo, with the reasons.
     pub(crate) differing: Vec<Remark>,
     /// Custom fields that the files have values for, but that the household has not defined.
     pub(crate) undefined: BTreeSet<String>,

@@ -10,13 +10,12 @@
 use kinfolio_catalog::{FileHash, HistoryEvent, LibraryEdit, PhotoChange, SenderId, View};
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
-use kinfolio_core::reading::labels;
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, edit_context, payloads, send};
 
 /// Records a further delivery of these photos, once for each, unless `sender` has uploaded the photo itself.
 ///
-/// A photo that the undo of its import has trashed comes back, but leaves the albums that links show. A photo that a
-/// person has trashed stays in the trash.
+/// A photo that the undo of its import has trashed comes back. A photo that a person has trashed
+/// stays in the trash.
 ///
 /// # Errors
 /// The ledger cannot write.
@@ -27,7 +26,6 @@ pub async fn record(core: &Core, sender: Option<SenderId>, ids: Vec<FileHash>) -
     let look = core.read(move |view| {
         let mut new = Vec::new();
         let mut undone = Vec::new();
-        let mut albums = Vec::new();
         for photo in view.photos(&ids)?.into_iter().filter(|photo| !photo.purged) {
             let id = photo.id;
             if photo.trashed {
@@ -35,24 +33,16 @@ pub async fn record(core: &Core, sender: Option<SenderId>, ids: Vec<FileHash>) -
                     continue;
                 }
                 undone.push(id);
-                albums.extend(photo.albums);
             }
             let is_own = sender.map(|sender| view.is_from(sender, &id)).transpose()? == Some(true);
             if !is_own && !view.is_delivered_again(&id)? {
                 new.push(id);
             }
         }
-        // No person has agreed that visitors see a photo that comes back by itself.
-        let mut shared = Vec::new();
-        if !albums.is_empty() {
-            shared.extend(labels::shared_albums(view)?.into_keys());
-            shared.retain(|name| albums.contains(name));
-        }
-        Ok((new, undone, shared))
+        Ok((new, undone))
     });
-    let (new, undone, remove_albums) = look.await?;
+    let (new, undone) = look.await?;
     let restore = PhotoChange {
-        remove_albums,
         trash: Some(false),
         ..PhotoChange::default()
     };

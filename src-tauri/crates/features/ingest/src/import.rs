@@ -65,8 +65,8 @@ pub struct Request {
     pub unpack: bool,
     /// Whether files stay where they are, as this device's originals.
     pub in_place: bool,
-    /// Whether the gate holds a change of an existing photo for a person if a link would show more.
-    pub holds: bool,
+    /// Whether the photos are published through the links of `albums`.
+    pub shares: bool,
 }
 
 /// The status of an import. Once it is done, `added + duplicate + left_out + rejected = found`.
@@ -269,7 +269,7 @@ pub async fn start(ingest: &Ingest, request: Request) -> Result<Job> {
                 unpack: request.unpack,
                 uploaded_to: None,
                 in_place: request.in_place,
-                holds: request.holds,
+                shares: request.shares,
                 id,
                 snapshot: SourceSnapshot::at(&request.paths),
                 paths: request.paths,
@@ -343,7 +343,7 @@ pub(crate) async fn automatically(
         unpack,
         uploaded_to: None,
         in_place,
-        holds: true,
+        shares: false,
         snapshot: SourceSnapshot::default(),
         origin: Origin::WatchedFolder,
     };

@@ -11,8 +11,6 @@ kinfolio_messages::messages! {
     DATE_DIFFERS = "import.date_differs", "its date stays as it is here; the file says {told}";
     PLACE_DIFFERS = "import.place_differs", "its place stays as it is here; the file says {told}";
     FIELD_DIFFERS = "import.field_differs", "its field `{field}` stays as it is here; the file says {told}";
-    HELD = "import.change_held", "a part of its change is held, because a link would show more: apply or discard it under Held changes";
-    RETURNS_HIDDEN = "import.returns_hidden", "it was deleted before, and came back hidden because a link would show it: show it again on the page Hidden if visitors may see it";
     GONE = "import.source_gone", "{path} is not there any more. What was imported is safe, and the rest waits: connect it again, or put it back, and the import goes on by itself";
     BACKUP_GONE = "import.backup_gone", "this device was restored from {backup}, and cannot add photos before it has checked there that no other device continues the household. Connect that backup, and the import goes on by itself. If it is permanently gone, run `kinfolio devices recover`";
     UNDEFINED_FIELDS = "import.undefined_fields", "the files hold values of fields that the household has not defined: {fields}. The values are kept, and show once you define these fields";

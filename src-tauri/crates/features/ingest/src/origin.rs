@@ -116,18 +116,4 @@ impl Origin {
     pub(crate) fn sees_hidden(&self) -> bool {
         matches!(self, Self::Person | Self::WatchedFolder)
     }
-
-    /// Returns those of the `albums` that this origin may put photos into.
-    ///
-    /// A phone names albums by itself, and no person can be asked there. So a phone gets no album that a link shows.
-    ///
-    /// # Errors
-    /// The catalogue cannot be read.
-    pub fn allowed_albums(&self, view: &View, mut albums: Vec<String>) -> Result<Vec<String>> {
-        if matches!(self, Self::Sender(_, scope) if scope.is_phone()) && !albums.is_empty() {
-            let shared = kinfolio_core::reading::labels::shared_albums(view)?;
-            albums.retain(|name| !shared.contains_key(name));
-        }
-        Ok(albums)
-    }
 }

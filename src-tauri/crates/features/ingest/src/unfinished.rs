@@ -13,7 +13,6 @@ use std::path::Path;
 use kinfolio_catalog::album::Album;
 use kinfolio_catalog::{FileHash, HistoryEvent, PhotoChange, PhotoFile, TakenSource, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::gate::Cause;
 use kinfolio_core::reading::file_names;
 use kinfolio_core::writing::submit::{edit_context, payloads, write};
 use kinfolio_environment::now_ms;
@@ -88,10 +87,7 @@ async fn trash(
         ..PhotoChange::default()
     };
     let edits = payloads(&found, &change, edit_context()).collect();
-    let cause = Cause::Unattended(Vec::new());
-    write(ingest, &cause, edits, found.len() as u64)
-        .await
-        .map(drop)
+    write(ingest, edits, found.len() as u64).await.map(drop)
 }
 
 /// Whether `whole` has all the details that `partial` has got from its import.

@@ -58,8 +58,6 @@ pub struct Upload {
     pub inbox_path: Option<String>,
     /// What another program's library, such as Immich, knows about the file.
     pub entry: Option<LibraryEntry>,
-    /// Whether the gate holds a change of an existing photo for a person if a link would show more.
-    pub holds: bool,
 }
 
 impl Upload {
@@ -75,7 +73,6 @@ impl Upload {
             origin,
             inbox_path: None,
             entry: None,
-            holds: false,
         }
     }
 }
@@ -240,7 +237,6 @@ pub async fn record(ingest: &Ingest, upload: Upload, received: Received) -> Resu
     let notes = (!notes.is_empty()).then(|| LibraryEdit::Uploads(notes).encode());
     let import = upload.import.unwrap_or_else(|| ImportId(random()));
     let mut admission = Admission::new(ingest, import, &upload.origin);
-    admission.policy.holds = upload.holds;
     admission.policy.inbox_path.clone_from(&upload.inbox_path);
     let origin = upload.origin.clone();
     let mut uploaded = Uploaded {

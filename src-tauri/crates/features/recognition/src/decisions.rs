@@ -11,7 +11,6 @@ use kinfolio_catalog::{
     Area, FaceMark, FileHash, LabelKind, LabelRename, LibraryEdit, PhotoChange, Verdict, View,
 };
 use kinfolio_core::error::Result;
-use kinfolio_core::gate::{Gate, Share};
 use kinfolio_core::reading::labels;
 use kinfolio_core::writing::submit::{Done, undoable_context, write};
 use kinfolio_environment::random;
@@ -58,7 +57,6 @@ pub async fn decide(
     recognizer: &Recognizer,
     mut decision: Decision,
     faces: Faces,
-    share: Share,
 ) -> Result<(Done, Option<GroupId>)> {
     if let Decision::Name(name) = &mut decision {
         let label = LabelKind::People.label(name)?;
@@ -79,11 +77,9 @@ pub async fn decide(
     let (photos, edits, target) = recognizer.read(plan).await?;
     let context = undoable_context();
     let payloads = Vec::from_iter(edits.iter().map(|edit| edit.encode_on(context)));
-    // A name can add photos to a smart album that has a link, so the gate checks all edits before any is written.
-    let cause = Gate::of(recognizer).ask(share, &payloads).await?;
     let mut done = Done::nothing(recognizer);
     for batch in payloads.chunks(EDITS_PER_BATCH) {
-        done = write(recognizer, &cause, batch.to_vec(), photos).await?;
+        done = write(recognizer, batch.to_vec(), photos).await?;
     }
     Ok((done, target))
 }

@@ -102,13 +102,11 @@ impl From<Listed> for TokenBody {
         }: Listed,
     ) -> Self {
         Self {
+            expired: token.is_expired(kinfolio_environment::now_ms()),
             name: token.name,
             scope: token.scope.into(),
             created_at: moment(token.created_ms),
             expires_at: token.expires_ms.map(moment),
-            expired: token
-                .expires_ms
-                .is_some_and(|ms| ms <= kinfolio_environment::now_ms()),
             last_used_at: used_ms.map(moment),
             state: state.into(),
         }

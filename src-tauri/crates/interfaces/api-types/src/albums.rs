@@ -199,6 +199,7 @@ impl From<Listed> for AlbumBody {
         Listed {
             name,
             count,
+            is_shared,
             album,
             cover,
         }: Listed,
@@ -214,10 +215,7 @@ impl From<Listed> for AlbumBody {
                 AlbumOrder::Manual => OrderBody::Manual,
             },
             cover: cover.as_ref().map(PhotoCard::from),
-            shared: album
-                .links
-                .values()
-                .any(|link| link.expires_ms > kinfolio_environment::now_ms()),
+            shared: is_shared,
             folder: album.folder,
             search: album.search,
             first: None,

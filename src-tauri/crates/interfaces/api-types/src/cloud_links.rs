@@ -29,6 +29,9 @@ pub struct CloudLinkBody {
     pub id: String,
     /// The name that its album had, or empty for a selection.
     pub title: String,
+    /// The current name of its album; `null` for a selection, or if the album was removed.
+    #[serde(default)]
+    pub album: Option<String>,
     /// How many photos it was made with, without those whose files are deleted.
     pub photos: u64,
     /// When it was created.
@@ -37,7 +40,7 @@ pub struct CloudLinkBody {
     pub expires_at: String,
     /// Where it is in its life.
     pub state: CloudLinkState,
-    /// How many of its photos were hidden, trashed or purged, and can be seen until a device has deleted their files.
+    /// How many of its photos were taken away, and can be seen until a device has deleted their files.
     pub photos_to_remove: u64,
 }
 
@@ -62,6 +65,10 @@ selection_body! {
         /// The album's name; either this, `ids` or `query`.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         pub album: Option<String>,
+        /// The longest edge of pictures at most, in px; the full size by default.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(feature = "openapi", schema(value_type = Option<u32>, minimum = 1))]
+        pub size: Option<std::num::NonZeroU32>,
     }
 }
 
@@ -120,6 +127,7 @@ impl From<Listed> for CloudLinkBody {
         };
         Self {
             id: LinkId(listed.link.id).to_string(),
+            album: listed.album,
             photos: contents
                 .photos
                 .len()

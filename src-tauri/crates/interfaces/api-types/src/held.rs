@@ -1,6 +1,7 @@
-//! Changes that wait, because a link would show more or a hidden photo would be shown.
+//! Changes that wait, because they are not shared yet or would show a hidden photo.
 
-use kinfolio_library::catalog::{HeldId, LibraryEdit};
+use kinfolio_library::catalog::{HeldId, LabelKind, LabelRename, LibraryEdit};
+use kinfolio_library::held::unshared::{Change, What, Why};
 use kinfolio_library::held::{Described, List};
 use serde::{Deserialize, Serialize};
 
@@ -11,7 +12,7 @@ use super::{State, bodies, moment};
 #[derive(Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct HeldChanges {
-    /// The ids of all that you may see, the oldest first.
+    /// The ids of all that you may see: first those that would show a hidden photo, and then the others by album.
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
     pub ids: Vec<HeldId>,
     /// The first of them.
@@ -29,13 +30,16 @@ pub struct HeldBody {
     pub id: HeldId,
     /// Its kind.
     pub what: HeldWhat,
-    /// The name of the device that has made it.
+    /// Why visitors do not get it; `null` for a change that would show a hidden photo.
+    #[serde(default)]
+    pub why: Option<HeldWhy>,
+    /// With `unhides`: the name of the device that has made it.
     pub device_name: Option<String>,
     /// When that was, if it is known.
     pub at: Option<String>,
-    /// The albums whose links would show more.
+    /// The album whose visitors do not get it.
     pub albums: Vec<String>,
-    /// Whether it waits for a person even without a link, because it could show a hidden photo.
+    /// Whether it is from another branch of the ledger, and is not applied because it could show a hidden photo.
     pub unhides: bool,
     /// The number of files that it names.
     pub files: u64,
@@ -43,7 +47,7 @@ pub struct HeldBody {
     pub photos: Vec<HeldPhoto>,
     /// With `changed` and `file_changed`: what it changes.
     pub change: Option<ChangeBody>,
-    /// With `label`: the label that it renames, merges or removes.
+    /// With `label`: the published name of the album, and its name now.
     pub label: Option<MovedBody>,
 }
 
@@ -54,8 +58,6 @@ pub struct HeldBody {
 pub enum HeldWhat {
     /// Details of photos.
     Changed,
-    /// A photo is hidden, because a link would show it. The change shows it again.
-    Shown,
     /// Another program has changed a file.
     FileChanged,
     /// Files are in another folder.
@@ -66,6 +68,23 @@ pub enum HeldWhat {
     Undo,
     /// Something else, such as the search of an album.
     Other,
+}
+
+/// Why the visitors of an album get less than it has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+#[serde(rename_all = "snake_case")]
+pub enum HeldWhy {
+    /// The photo has joined the album.
+    New,
+    /// The photo was taken off the link, for example because it was hidden or cropped by another program.
+    Withdrawn,
+    /// Visitors get the value or version that was published.
+    Differs,
+    /// This device cannot reach the published version, so visitors may not get the photo.
+    VersionAway,
+    /// The album was renamed, or merged into another one.
+    Renamed,
 }
 
 /// A photo that a held change names.
@@ -86,7 +105,7 @@ pub struct HeldAnswer {
     /// Their ids.
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
     pub ids: Vec<HeldId>,
-    /// `true` applies them, `false` discards them.
+    /// `true` shares or applies them. `false` leaves them out or discards them.
     pub apply: bool,
 }
 
@@ -104,8 +123,65 @@ impl From<List> for HeldChanges {
     fn from(list: List) -> Self {
         Self {
             ids: list.ids,
-            changes: bodies(list.first),
+            changes: [bodies(list.first), bodies(list.unshared)]
+                .into_iter()
+                .flatten()
+                .collect(),
             hidden: list.hidden,
+        }
+    }
+}
+
+impl From<Change> for HeldBody {
+    fn from(change: Change) -> Self {
+        let values = change.values();
+        let (what, photos, label) = match change.what {
+            What::Title(from) => {
+                let to = Some(change.album.clone());
+                (
+                    HeldWhat::Label,
+                    Vec::new(),
+                    Some(LabelRename {
+                        list: LabelKind::Albums,
+                        from,
+                        to,
+                    }),
+                )
+            }
+            What::Photo(photo) => {
+                let what = if photo.is_other_version() {
+                    HeldWhat::FileChanged
+                } else {
+                    HeldWhat::Changed
+                };
+                (
+                    what,
+                    vec![HeldPhoto {
+                        id: photo.now.file.to_string(),
+                        name: photo.name,
+                    }],
+                    None,
+                )
+            }
+        };
+        Self {
+            id: change.id,
+            what,
+            why: Some(match change.why {
+                Why::New => HeldWhy::New,
+                Why::Withdrawn => HeldWhy::Withdrawn,
+                Why::Differs => HeldWhy::Differs,
+                Why::VersionAway => HeldWhy::VersionAway,
+                Why::Renamed => HeldWhy::Renamed,
+            }),
+            device_name: None,
+            at: None,
+            albums: vec![change.album],
+            unhides: false,
+            files: photos.len() as u64,
+            photos,
+            change: values.as_ref().map(Into::into),
+            label: label.as_ref().map(Into::into),
         }
     }
 }
@@ -114,11 +190,6 @@ impl From<Described> for HeldBody {
     fn from(described: Described) -> Self {
         let held = described.held;
         let (what, change, label) = match held.edits.first() {
-            Some(LibraryEdit::Change { change, .. })
-                if change.hidden == Some(false) && !held.change.unhides =>
-            {
-                (HeldWhat::Shown, Some(change.into()), None)
-            }
             Some(LibraryEdit::Change { change, .. } | LibraryEdit::Found { change, .. }) => {
                 (HeldWhat::Changed, Some(change.into()), None)
             }
@@ -139,6 +210,7 @@ impl From<Described> for HeldBody {
         Self {
             id: held.change.id,
             what,
+            why: None,
             device_name: described.device,
             at: held.written_ms.map(moment),
             albums: held.change.albums,

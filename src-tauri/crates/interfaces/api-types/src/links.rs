@@ -2,8 +2,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use kinfolio_library::catalog::PhotoFile;
-use kinfolio_library::links::Listed;
+use kinfolio_library::links::{Listed, Shown};
 use serde::{Deserialize, Serialize};
 
 use super::cloud_links::CloudLinks;
@@ -100,6 +99,14 @@ pub struct VisitBody {
     pub upload_bytes_max: u64,
 }
 
+/// Who else sees a photo.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct PhotoSharing {
+    /// The albums whose links through a PC show it now.
+    pub albums: Vec<String>,
+}
+
 /// A page of a shared album.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
@@ -147,20 +154,24 @@ impl From<&Listed> for LinkBody {
     }
 }
 
-impl From<&Listed> for VisitBody {
-    fn from(listed: &Listed) -> Self {
+impl VisitBody {
+    /// Visitors get the published `title`, and not the album's current name.
+    pub fn new(listed: &Listed, title: String) -> Self {
         Self {
-            link: listed.into(),
+            link: LinkBody {
+                album: title,
+                ..listed.into()
+            },
             upload_bytes_max: kinfolio_common::limits::GUEST_FILE_BYTES_MAX,
         }
     }
 }
 
-impl From<PhotoFile> for SharedPhoto {
-    fn from(photo: PhotoFile) -> Self {
+impl From<Shown> for SharedPhoto {
+    fn from(Shown { id, photo, .. }: Shown) -> Self {
         let (width, height) = photo.shown_size();
         Self {
-            id: photo.id.to_string(),
+            id: id.to_string(),
             kind: photo.metadata.kind.into(),
             width,
             height,

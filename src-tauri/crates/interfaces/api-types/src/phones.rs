@@ -53,10 +53,10 @@ pub struct PhoneBody {
     /// Whether it is a family member's. Otherwise it can only send.
     #[serde(default)]
     pub family: bool,
-    /// The albums with a valid link that it may have made. Revoking the phone does not end those.
+    /// The albums with a valid link that it has made. Revoking the phone ends those.
     #[serde(default)]
     pub linked_albums: Vec<String>,
-    /// How many valid links in the cloud it may have made. Revoking the phone does not end those either.
+    /// How many valid links in the cloud it has made. Revoking the phone ends those too.
     #[serde(default)]
     pub cloud_links: usize,
     /// When it last uploaded to any device.

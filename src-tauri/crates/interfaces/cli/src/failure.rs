@@ -52,9 +52,6 @@ pub(crate) enum Failure {
     /// The change needs a confirmation, and nobody can be asked.
     #[error("nothing was changed: to go ahead, repeat the command with --yes")]
     NeedsYes,
-    /// A link would show more photos, and nobody can be asked.
-    #[error("nothing was changed: revoke the link, or repeat the command with --yes")]
-    NotShared,
     /// This many ids are not those of held changes.
     #[error("no change waits under {0} of these ids: `kinfolio held` lists those that do")]
     NotHeld(u64),

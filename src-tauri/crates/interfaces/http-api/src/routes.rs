@@ -165,6 +165,7 @@ api! {
         POST "/api/v1/hidden/unlock" => hidden::unlock_hidden,
         POST "/api/v1/hidden/lock" => hidden::lock_hidden,
 
+        GET "/api/v1/photos/{id}/sharing" => links::photo_sharing,
         GET "/api/v1/held-changes" => held::list_held,
         POST "/api/v1/held-changes" => held::answer_held,
 

@@ -4,9 +4,8 @@
 
 use bytes::Bytes;
 use kinfolio_core::error::{Code, FeatureError, Result};
-use kinfolio_core::gate::Cause;
 use kinfolio_core::writing::large_changes;
-use kinfolio_core::writing::submit::{Done, send_for};
+use kinfolio_core::writing::submit::{Done, send};
 
 use crate::Library;
 
@@ -64,7 +63,6 @@ pub(super) fn split(payloads: Vec<Bytes>) -> Vec<Vec<Bytes>> {
 /// Writes parts that together change these numbers of files and of photos as people see them.
 pub(super) async fn write(
     library: &Library,
-    cause: &Cause,
     parts: Vec<Vec<Bytes>>,
     files: u64,
     photos: u64,
@@ -85,13 +83,12 @@ pub(super) async fn write(
         };
 
         let shown_before = library.core().projection().view().revision();
-        let (sent, _) =
-            send_for(library.core(), cause, part)
-                .await
-                .map_err(|error| match written {
-                    0 => error,
-                    _ => stopped(error.to_string()).into(),
-                })?;
+        let sent = send(library.core(), part)
+            .await
+            .map_err(|error| match written {
+                0 => error,
+                _ => stopped(error.to_string()).into(),
+            })?;
 
         done = sent.done(photos);
         if written > 0 {

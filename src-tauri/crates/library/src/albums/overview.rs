@@ -39,7 +39,7 @@ pub struct Overview {
 /// The album is unknown, or the index fails.
 pub async fn overview(library: &Library, name: &str) -> Result<Overview> {
     let name = known(library, name).await?;
-    let all = members(library, &name).await?.all;
+    let all = members(library, &name).await?;
     let chosen = settings(library)?.get(&name).and_then(|album| album.cover);
     let sample = choosing::sample(&library.without_hidden(), &all, 1).await?;
     let here = library.clone();

@@ -11,8 +11,9 @@ use std::collections::HashMap;
 use std::time::Duration;
 
 use kinfolio_backup::link_files::{LinkFolder, store_error};
-use kinfolio_catalog::View;
 use kinfolio_catalog::cloud_link::{CloudLink, CloudLinkId, Step};
+use kinfolio_catalog::publication::may_be_shown;
+use kinfolio_catalog::{FileHash, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
@@ -21,7 +22,6 @@ use kinfolio_environment::now_ms;
 use super::{CloudLinkError, file_names, folder_of, record};
 use crate::Library;
 use crate::links::LinkId;
-use crate::showing::still_shown;
 
 /// How long a person waits for the cloud. The worker goes on afterwards.
 const WAIT_MAX: Duration = Duration::from_secs(20);
@@ -34,7 +34,7 @@ const LOOK_AGAIN: Duration = Duration::from_hours(1);
 pub(super) enum End {
     /// The cloud already refuses its addresses.
     Expired,
-    /// A person has revoked it, or has reported its device as stolen.
+    /// A person has revoked it, has reported its device as stolen, or has removed its album or the token that made it.
     Revoked,
     /// Its upload was interrupted, so nobody has its address.
     Abandoned,
@@ -46,6 +46,8 @@ pub(super) type Unrecorded = HashMap<CloudLinkId, (bool, Vec<u32>)>;
 /// A link, and what has to be deleted of it.
 pub(super) struct Due {
     pub(super) link: CloudLink,
+    /// The current name of its album.
+    pub(super) album: Option<String>,
     pub(super) end: Option<End>,
     /// If it goes on: the positions of the photos that other people may no longer see.
     pub(super) photos: Vec<u32>,
@@ -78,8 +80,12 @@ pub(super) async fn plan(library: &Library) -> Result<Vec<Due>> {
             return Ok(Vec::new());
         }
         let standings = view.standings()?;
+        let (mut lists, orphaned) = (view.link_lists()?, view.orphaned_links()?);
         let mut all = Vec::new();
         for link in links {
+            let album = lists.remove(&LinkId(link.id)).and_then(|list| list.album);
+            let is_orphaned = orphaned.contains(&LinkId(link.id))
+                || album.is_none() && !link.contents.title.is_empty();
             let is_uploading = running.contains(&link.id)
                 || here.inner.cloud_links.uploads.is_running(LinkId(link.id));
             let has_expired = link.contents.expires_ms <= now_ms();
@@ -89,13 +95,19 @@ pub(super) async fn plan(library: &Library) -> Result<Vec<Due>> {
                 Some(End::Expired)
             } else if is_abandoned {
                 Some(End::Abandoned)
-            } else if link.progress.is_revoked || standings.theft_of(link.author).is_some() {
+            } else if link.progress.is_revoked
+                || is_orphaned
+                || standings.theft_of(link.author).is_some()
+            {
                 Some(End::Revoked)
             } else {
                 None
             };
             let photos = match end {
-                None => withdrawn_photos(view, &link)?,
+                None => withdrawn_photos(view, LinkId(link.id), &link.contents.photos)?
+                    .into_iter()
+                    .filter(|at| !link.progress.removed_photos.contains(at))
+                    .collect(),
                 Some(_) => Vec::new(),
             };
             let may_grow = !(link.progress.is_finished || has_expired || is_abandoned);
@@ -103,6 +115,7 @@ pub(super) async fn plan(library: &Library) -> Result<Vec<Due>> {
                 may_grow && unrecorded.get(&link.id) == Some(&(end.is_some(), photos.clone()));
             all.push(Due {
                 link,
+                album,
                 end,
                 photos,
                 may_grow,
@@ -114,17 +127,26 @@ pub(super) async fn plan(library: &Library) -> Result<Vec<Due>> {
     library.with_hidden().core().read(read).await
 }
 
-/// The positions of the photos that were hidden, trashed or purged, and whose files are still there.
-fn withdrawn_photos(view: &View, link: &CloudLink) -> Result<Vec<u32>> {
+/// The positions of those of a link's `photos` of which anything was taken away. Their files cannot be changed, because
+/// no device has the key.
+pub(super) fn withdrawn_photos(view: &View, link: LinkId, photos: &[FileHash]) -> Result<Vec<u32>> {
+    let entries = view.list_entries(link)?;
     let mut positions = Vec::new();
-    for (position, id) in (0..).zip(&link.contents.photos) {
+    for (position, id) in (0..).zip(photos) {
         // The record of a new photo can reach this device later than that of the link.
-        if !link.progress.removed_photos.contains(&position)
-            && view.contains(id)?
-            && still_shown(view, id)?.is_none()
-        {
-            positions.push(position);
+        if !view.contains(id)? {
+            continue;
         }
+        let current = view.current(id)?;
+        let is_intact = match entries.get(&current).map(|entry| &entry.photo) {
+            Some(Some(photo)) => view
+                .still_published(photo)?
+                .is_some_and(|(left, _)| left == *photo),
+            Some(None) => false,
+            // The list follows the link's record, and a link from another branch has none.
+            None => view.photo(&current)?.as_ref().is_some_and(may_be_shown),
+        };
+        positions.extend((!is_intact).then_some(position));
     }
     Ok(positions)
 }

@@ -14,10 +14,12 @@ use futures_util::{StreamExt, TryStreamExt, stream};
 use kinfolio_access::Grant;
 use kinfolio_backup::link_files::{BackupStoreError, LinkFolder, store_error};
 use kinfolio_catalog::cloud_link::{Contents, Step};
-use kinfolio_catalog::{FileHash, PhotoFile, Precision};
+use kinfolio_catalog::{LibraryEdit, PhotoFile, Precision, Publication, PublishedPhoto};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::tasks::jobs;
 use kinfolio_core::tasks::power::Work;
+use kinfolio_core::writing::publishing;
+use kinfolio_core::writing::submit::send;
 use kinfolio_environment::{activity, now_ms, random};
 use kinfolio_export::{Purpose, copy};
 use kinfolio_stores::PreviewSize;
@@ -28,8 +30,8 @@ use tokio_util::sync::CancellationToken;
 
 use super::encryption::{Key, Pieces};
 use super::{CloudLinkError, bucket, file_names, file_numbers, find, folder_of, record, removal};
-use crate::links::LinkId;
-use crate::showing::{self, Chosen, still_shown};
+use crate::links::{self, LinkId};
+use crate::showing::{self, Chosen};
 use crate::videos::{self, Playable};
 use crate::{Library, pictures};
 
@@ -110,12 +112,12 @@ impl jobs::Job for Upload {
 ///
 /// # Errors
 /// The album or a photo is unknown, or there are no photos or too many.
-pub async fn estimate(library: &Library, chosen: Chosen) -> Result<Estimate> {
+pub async fn estimate(library: &Library, chosen: Chosen, edge: Option<u32>) -> Result<Estimate> {
     let mut showing = showing::resolve(library, chosen).await?;
-    Ok(leave_out_large_videos(&mut showing.photos))
+    Ok(leave_out_large_videos(&mut showing.photos, edge))
 }
 
-fn leave_out_large_videos(photos: &mut Vec<PhotoFile>) -> Estimate {
+fn leave_out_large_videos(photos: &mut Vec<PhotoFile>, edge: Option<u32>) -> Estimate {
     let chosen = photos.len();
     photos.retain(|photo| photo.is_picture() || photo.size <= VIDEO_BYTES_MAX);
     let bytes_of = |photo: &PhotoFile| {
@@ -127,6 +129,11 @@ fn leave_out_large_videos(photos: &mut Vec<PhotoFile>) -> Estimate {
         } else {
             photo.size
         };
+        let longest = width.max(height);
+        let copy = match edge.filter(|edge| photo.is_picture() && *edge < longest) {
+            Some(edge) => (copy as f64 * (f64::from(edge) / f64::from(longest)).powi(2)) as u64,
+            None => copy,
+        };
         copy + PREVIEW_BYTES.min(copy)
     };
     Estimate {
@@ -136,7 +143,8 @@ fn leave_out_large_videos(photos: &mut Vec<PhotoFile>) -> Estimate {
     }
 }
 
-/// Checks that the cloud allows links, and starts the upload. `page` is the HTML of the page for visitors.
+/// Checks that the cloud allows links, and starts the upload. `edge` is the longest edge of its pictures at most, in
+/// pixels, and `page` is the HTML of the page for visitors.
 ///
 /// # Errors
 /// As [`estimate`]; the household has no cloud; the cloud or the credentials do not allow links; or the ledger cannot
@@ -144,12 +152,13 @@ fn leave_out_large_videos(photos: &mut Vec<PhotoFile>) -> Estimate {
 pub async fn start(
     library: &Library,
     chosen: Chosen,
+    edge: Option<u32>,
     owner: Grant,
     page: String,
 ) -> Result<Upload> {
     let bucket = bucket(library).ok_or(CloudLinkError::NoCloud)?;
     let mut showing = showing::resolve(library, chosen).await?;
-    let estimate = leave_out_large_videos(&mut showing.photos);
+    let estimate = leave_out_large_videos(&mut showing.photos, edge);
     if estimate.photos == 0 {
         return Err(CloudLinkError::OnlyLargeVideos.into());
     }
@@ -159,6 +168,7 @@ pub async fn start(
         return Err(LibraryError::TooMany { what, max });
     }
     let id = LinkId(random());
+    let photos = showing.published(&library.core().view())?;
     let created_ms = now_ms();
     let mut contents = Contents {
         title: showing.title,
@@ -184,6 +194,8 @@ pub async fn start(
         id,
         folder,
         contents,
+        photos,
+        purpose: edge.map_or(Purpose::LinkDownload, Purpose::LinkSmall),
         key: Key::random(),
         status,
     };
@@ -193,14 +205,9 @@ pub async fn start(
     // Only the task ends the upload, so it has to write the record too: this request can be dropped at any time.
     let (begun, has_begun) = tokio::sync::oneshot::channel();
     let work = async move {
-        let recorded = record(
-            &uploader.library,
-            id,
-            Step::Begun(Box::new(uploader.contents.clone())),
-        )
-        .await;
+        let recorded = uploader.begin(owner).await;
         let _ = begun.send(());
-        uploader.run(recorded.map(drop), &page, stop).await;
+        uploader.run(recorded, &page, stop).await;
     };
     library.core().tasks().spawn(activity::track("link", work));
     let _ = has_begun.await;
@@ -212,6 +219,10 @@ struct Uploader {
     library: Library,
     id: LinkId,
     contents: Contents,
+    /// What is published of each photo in `contents`.
+    photos: Vec<PublishedPhoto>,
+    /// That of the copies of pictures.
+    purpose: Purpose,
     folder: LinkFolder,
     key: Key,
     status: watch::Sender<Upload>,
@@ -225,6 +236,23 @@ struct Uploaded {
 }
 
 impl Uploader {
+    /// Records the link with its published list.
+    async fn begin(&self, owner: Grant) -> Result<()> {
+        let begun = LibraryEdit::CloudLink(self.id.0, Step::Begun(Box::new(self.contents.clone())));
+        send(
+            self.library.core(),
+            vec![begun.encode_on(links::context_of(owner))],
+        )
+        .await?;
+        let publication = Publication {
+            photos: self.photos.clone(),
+            ..Publication::of(self.id)
+        };
+        publishing::write(self.library.core(), vec![publication])
+            .await
+            .map(drop)
+    }
+
     /// Finds out with a tiny page whether a link would work here, and whether it could be revoked.
     async fn try_cloud(&self) -> Result<()> {
         self.folder
@@ -287,15 +315,15 @@ impl Uploader {
     }
 
     async fn upload_all(&self, page: &str) -> Result<String> {
-        let photos = stream::iter((0..).zip(self.contents.photos.clone()));
-        let uploads = photos.map(|(position, id)| async move {
+        let photos = stream::iter((0..).zip(self.photos.clone()));
+        let uploads = photos.map(|(position, photo)| async move {
             let _permit = self
                 .library
                 .core()
                 .power()
                 .wait_for(Work::InternetTransfer)
                 .await;
-            self.upload_photo(position, id).await
+            self.upload_photo(position, photo).await
         });
         let uploaded: Vec<_> = uploads.buffered(PHOTOS_AT_ONCE).try_collect().await?;
         let uploaded = self
@@ -322,13 +350,17 @@ impl Uploader {
     }
 
     /// `None` if the photo is left out. Only a problem with the cloud ends the whole upload.
-    async fn upload_photo(&self, position: u32, id: FileHash) -> Result<Option<Uploaded>> {
+    async fn upload_photo(
+        &self,
+        position: u32,
+        published: PublishedPhoto,
+    ) -> Result<Option<Uploaded>> {
         self.expect_wanted()?;
-        let photo = self
-            .library
-            .core()
-            .read(move |view| still_shown(view, &id))
-            .await?;
+        let id = published.file;
+        let photo = showing::all_shown(&self.library, vec![published])
+            .await?
+            .pop()
+            .map(|shown| shown.photo);
         let mut uploaded = None;
         if let Some(photo) = photo {
             match self.put_files(position, &photo).await {
@@ -393,7 +425,7 @@ impl Uploader {
     async fn copy(&self, photo: &PhotoFile) -> Result<(String, Pieces), Failure> {
         let exporter = self.library.exporter();
         if photo.is_picture() {
-            let copy = copy::make(exporter, photo.clone(), Purpose::LinkDownload).await?;
+            let copy = copy::make(exporter, photo.clone(), self.purpose).await?;
             let pieces = copy.pieces(exporter).await?.map_err(io::Error::other);
             return Ok((copy.photo.name, pieces.boxed()));
         }
@@ -418,21 +450,18 @@ impl Uploader {
         ))
     }
 
-    /// Deletes the photos that somebody has hidden or trashed during the upload, before anybody has the address.
+    /// Deletes the photos that somebody has taken away during the upload, before anybody has the address.
     async fn without_withdrawn(&self, uploaded: Vec<Uploaded>) -> Result<Vec<Uploaded>> {
-        let ids = self.contents.photos.clone();
-        let sort = self.library.core().read(move |view| {
-            let mut shown = Vec::new();
-            let mut withdrawn = Vec::new();
-            for photo in uploaded {
-                match still_shown(view, &ids[photo.position as usize])? {
-                    Some(_) => shown.push(photo),
-                    None => withdrawn.push(photo.position),
-                }
-            }
-            Ok((shown, withdrawn))
-        });
-        let (shown, withdrawn) = sort.await?;
+        let (link, ids) = (self.id, self.contents.photos.clone());
+        let read = self.library.with_hidden();
+        let mut withdrawn = read
+            .core()
+            .read(move |view| removal::withdrawn_photos(view, link, &ids))
+            .await?;
+        let (gone, shown): (Vec<_>, Vec<_>) = uploaded
+            .into_iter()
+            .partition(|photo| withdrawn.binary_search(&photo.position).is_ok());
+        withdrawn = gone.iter().map(|photo| photo.position).collect();
         self.folder
             .delete(&file_names(&withdrawn))
             .await

@@ -1,6 +1,7 @@
 //! What a visitor with a link may see and add.
 
 use std::io;
+use std::sync::Arc;
 
 use bytes::{Bytes, BytesMut};
 use futures_util::{Stream, StreamExt, stream};
@@ -11,23 +12,21 @@ use kinfolio_catalog::{
 };
 use kinfolio_common::limits::{GUEST_FILE_BYTES_MAX, GUEST_UPLOADS_MAX, LINK_BYTES_MAX};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::gate::sent::is_shown;
-use kinfolio_core::reading::photo;
-use kinfolio_core::reading::query::Found;
 use kinfolio_core::reading::selection::Selection;
 use kinfolio_core::services::ByteStream;
 use kinfolio_environment::PerProcess;
-use kinfolio_export::{DownloadPermit, Purpose};
+use kinfolio_export::{DownloadPermit, Exporter, Purpose};
 use kinfolio_formats::sniff::sniff;
 use kinfolio_ingest::upload::space::Space;
 use kinfolio_ingest::upload::{self, Upload};
 use kinfolio_ingest::{Guest, IngestError, Origin};
+use kinfolio_sharing::lists::{self, List};
 use sha2::Sha256;
 use subtle::ConstantTimeEq;
 use tokio::sync::Semaphore;
 
-use super::{LinkError, Listed, hash, list};
-use crate::{Library, albums};
+use super::{LinkError, Listed, Shown, hash, list};
+use crate::{Library, showing};
 
 /// The first bytes of a file, which show its kind.
 const HEAD_BYTES: usize = 4 << 10;
@@ -119,7 +118,28 @@ impl Visit {
         &self.listed
     }
 
-    /// Up to `limit` photos of the album in its order, after skipping `from`.
+    /// The name of the album, as it is published.
+    ///
+    /// # Errors
+    /// The catalogue cannot be read.
+    pub fn title(&self, library: &Library) -> Result<String, LinkError> {
+        let mut lists = library
+            .core()
+            .view()
+            .link_lists()
+            .map_err(LibraryError::from)?;
+        Ok(lists
+            .remove(&self.listed.id())
+            .ok_or(LinkError::Unknown)?
+            .list
+            .title)
+    }
+
+    async fn list(&self, library: &Library) -> Result<Arc<List>> {
+        lists::of(&library.inner.sharing, self.listed.id(), &self.listed.album).await
+    }
+
+    /// Up to `limit` published photos in the album's order, after skipping `from`, and where the next page begins.
     ///
     /// # Errors
     /// The index fails.
@@ -128,59 +148,53 @@ impl Visit {
         library: &Library,
         from: usize,
         limit: usize,
-    ) -> Result<Found, LinkError> {
-        let all = albums::shared(library, &self.listed.album).await?;
-        let mut page = albums::page_of(library.core(), all, from, limit).await?;
-        page.photos.retain(is_shown);
-        Ok(page)
+    ) -> Result<(Vec<Shown>, Option<usize>), LinkError> {
+        let list = self.list(library).await?;
+        let end = from.saturating_add(limit).min(list.order.len());
+        let photos = list.order[from.min(end)..end]
+            .iter()
+            .map(|id| list.photos[id].clone());
+        let page = showing::all_shown(library, photos.collect()).await?;
+        Ok((page, (end < list.order.len()).then_some(end)))
     }
 
-    /// What this visitor's downloads are for.
-    pub fn purpose(&self) -> Purpose {
-        if self.listed.link.originals {
-            Purpose::LinkOriginals
-        } else {
-            Purpose::LinkDownload
+    /// What this visitor's download of a photo is for.
+    pub fn purpose(&self, shown: &Shown) -> Purpose {
+        match (self.listed.link.originals, shown.is_file_published) {
+            (true, true) => Purpose::LinkOriginals,
+            (true, false) => Purpose::LinkCopy,
+            (false, _) => Purpose::LinkDownload,
         }
     }
 
-    /// All photos of the album as one ZIP.
+    /// All published photos as one ZIP.
     ///
     /// # Errors
     /// The index fails.
     pub async fn zip(self, library: &Library) -> Result<ByteStream, LinkError> {
-        let photos = Selection::Ids(albums::shared(library, &self.listed.album).await?.to_vec());
-        let purpose = self.purpose();
+        let list = self.list(library).await?;
+        let photos = Selection::Ids(list.order.clone());
         let download = Download {
             library: library.clone(),
             visit: self,
+            list,
         };
         Ok(kinfolio_export::zip(
             library.exporter(),
             photos,
-            purpose,
+            Purpose::LinkDownload,
             download,
         ))
     }
 
-    /// A photo of the album.
+    /// A published photo, by any of its versions.
     ///
     /// # Errors
     /// [`LinkError::NotShared`] for every other id, whether the library has it or not.
-    pub async fn photo(&self, library: &Library, id: FileHash) -> Result<PhotoFile, LinkError> {
-        // A page that is open still names the version that it has listed.
-        let id = library
-            .core()
-            .read(move |view| Ok(view.current(&id)?))
-            .await?;
-        if !albums::shared(library, &self.listed.album)
+    pub async fn photo(&self, library: &Library, id: FileHash) -> Result<Shown, LinkError> {
+        let list = self.list(library).await?;
+        shown_in(library, &list, id)
             .await?
-            .contains(&id)
-        {
-            return Err(LinkError::NotShared);
-        }
-        Some(photo::photo(library.core(), id).await?.value.what)
-            .filter(is_shown)
             .ok_or(LinkError::NotShared)
     }
 
@@ -285,10 +299,21 @@ impl Visit {
     }
 }
 
+async fn shown_in(library: &Library, list: &List, id: FileHash) -> Result<Option<Shown>> {
+    let id = library
+        .core()
+        .read(move |view| Ok(view.current(&id)?))
+        .await?;
+    let published = Vec::from_iter(list.photos.get(&id).cloned());
+    Ok(showing::all_shown(library, published).await?.pop())
+}
+
 /// A ZIP has the same rights as single downloads at each moment.
 struct Download {
     library: Library,
     visit: Visit,
+    /// What the link showed when the download began.
+    list: Arc<List>,
 }
 
 impl DownloadPermit for Download {
@@ -296,20 +321,20 @@ impl DownloadPermit for Download {
         Visit::of(&self.library, &self.visit.secret).is_ok()
     }
 
-    async fn includes(&self, id: FileHash) -> Result<bool> {
+    async fn source(
+        &self,
+        _: &Exporter,
+        id: FileHash,
+        _: Purpose,
+    ) -> Result<Option<(PhotoFile, Purpose)>> {
         // The album may have another name by now. If the link has ended, the visitor is told what they miss.
-        let Ok(visit) = Visit::of(&self.library, &self.visit.secret) else {
-            return Ok(self
-                .library
-                .core()
-                .find_photo(id)
-                .await?
-                .as_ref()
-                .is_some_and(is_shown));
+        let list = match Visit::of(&self.library, &self.visit.secret) {
+            Ok(visit) => visit.list(&self.library).await?,
+            Err(_) => self.list.clone(),
         };
-        match visit.photo(&self.library, id).await {
-            Err(LinkError::Library(error)) => Err(error),
-            photo => Ok(photo.is_ok()),
-        }
+        let shown = shown_in(&self.library, &list, id).await?;
+        Ok(shown
+            .map(|shown| (self.visit.purpose(&shown), shown))
+            .map(|(purpose, shown)| (shown.photo, purpose)))
     }
 }

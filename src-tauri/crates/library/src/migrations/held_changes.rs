@@ -6,7 +6,7 @@ use kinfolio_catalog::LibraryEdit;
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
-use kinfolio_core::gate::Gate;
+use kinfolio_core::outsiders::Guard;
 use kinfolio_core::projection::updating;
 use kinfolio_node::{Batch, DeviceId, EditRange, Height};
 use serde::{Deserialize, Serialize};
@@ -38,8 +38,8 @@ pub(super) async fn record(core: &Core) -> Result<bool> {
         if !core.may_record() {
             return Ok(false);
         }
-        let gate = Gate::of(core);
-        let copies = held.into_iter().filter_map(|batch| copy(batch, &gate));
+        let guard = Guard::of(core);
+        let copies = held.into_iter().filter_map(|batch| copy(batch, &guard));
         let adopted = core.node().adopt(copies.collect()).await;
         adopted.map_err(|error| core.submit_error(error))?;
         updating::update(core).await?;
@@ -48,7 +48,7 @@ pub(super) async fn record(core: &Core) -> Result<bool> {
     Ok(true)
 }
 
-fn copy(batch: HeldBatch, gate: &Gate) -> Option<Batch> {
+fn copy(batch: HeldBatch, guard: &Guard) -> Option<Batch> {
     let first_edit = |range: &Vec<u8>| Some(EditRange::from_bytes(range)?.first());
     let payloads = Vec::from_iter(batch.payloads.into_iter().map(Bytes::from));
     // An undo was applied already. Applying it again only discards the waiting part of the action that it undoes.
@@ -57,7 +57,7 @@ fn copy(batch: HeldBatch, gate: &Gate) -> Option<Batch> {
     let payloads = if batch.is_retraction && payloads.iter().any(is_undo) {
         payloads
     } else {
-        gate.hold_all(payloads)
+        guard.hold_all(&payloads)
     };
     let seen = batch.seen.iter().filter_map(first_edit).collect();
     let id = first_edit(&batch.range)?;

@@ -167,7 +167,7 @@ fn unfinished_imports_and_uploads_get_the_fields_that_they_lack() {
     old.migrate();
     assert_eq!(
         old.json("imports/1.json"),
-        json!({ "paths": ["/a"], "download": false, "unpack": true, "in_place": false, "holds": false, "seen": {} })
+        json!({ "paths": ["/a"], "download": false, "unpack": true, "in_place": false, "seen": {} })
     );
     assert_eq!(old.files()["imports/2.json"], br#"{"paths": ["#);
     assert_eq!(old.json("uploads/1.json")["scope"], "Phone");

@@ -15,7 +15,7 @@ type Record = Map<String, Value>;
 
 pub(super) fn complete_records(layout: &Layout) -> Result<()> {
     change_each(&layout.imports(), |import| {
-        for option in ["download", "unpack", "in_place", "holds"] {
+        for option in ["download", "unpack", "in_place"] {
             import.entry(option).or_insert(json!(false));
         }
         import.entry("seen").or_insert(json!({}));

@@ -10,10 +10,9 @@ use kinfolio_catalog::{
 use kinfolio_core::Core;
 use kinfolio_core::copies::safety::{CopyHolders, Safety};
 use kinfolio_core::error::Result;
-use kinfolio_core::gate::Cause;
 use kinfolio_core::household::settings;
 use kinfolio_core::reading::{change_feed, labels, photo};
-use kinfolio_core::writing::submit::{edit_context, payloads, send, send_for};
+use kinfolio_core::writing::submit::{edit_context, payloads, send};
 use kinfolio_ingest::Origin;
 use kinfolio_ingest::upload::FIRST_PHONE_PHOTO_MS;
 
@@ -281,13 +280,10 @@ pub async fn describe(
 ) -> Result<BTreeSet<FileHash>> {
     let change = change.checked()?;
     let origin = Origin::from(sender);
-    let albums = change.add_albums.clone();
     let allowed = library.core().read(move |view| {
         let mut allowed = Vec::new();
-        if origin.allowed_albums(view, albums.clone())? == albums {
-            for id in ids {
-                allowed.extend(origin.may_change(view, &id)?.then_some(id));
-            }
+        for id in ids {
+            allowed.extend(origin.may_change(view, &id)?.then_some(id));
         }
         Ok(allowed)
     });
@@ -298,13 +294,7 @@ pub async fn describe(
             phone,
             ..edit_context()
         };
-        let cause = Cause::Delivery(change.add_albums.clone());
-        send_for(
-            library.core(),
-            &cause,
-            payloads(&ids, &change, context).collect(),
-        )
-        .await?;
+        send(library.core(), payloads(&ids, &change, context).collect()).await?;
     }
     Ok(ids.into_iter().collect())
 }

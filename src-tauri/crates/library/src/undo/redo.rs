@@ -9,7 +9,6 @@ use kinfolio_core::writing::submit::changes;
 use super::Undone;
 use crate::Library;
 use crate::action;
-use crate::edit::Share;
 use crate::error::EditError;
 
 /// Most undos that can be redone.
@@ -99,7 +98,7 @@ impl Entry {
 ///
 /// # Errors
 /// A link would show more, or the ledger cannot write.
-pub async fn redo(library: &Library, share: Share) -> Result<Option<Undone>> {
+pub async fn redo(library: &Library) -> Result<Option<Undone>> {
     let _alone = library.core().writing().exclusive().await;
     let mut stack = library.inner.redo.lock().await;
     let Some(entry) = stack.0.last().cloned() else {
@@ -122,7 +121,7 @@ pub async fn redo(library: &Library, share: Share) -> Result<Option<Undone>> {
         stack.0.clear();
         return Ok(None);
     };
-    let repetition = action::Action::allowed(library, edits, share).await?;
+    let repetition = action::Action::new(library, &edits);
     let done = repetition.write_locked(library, undone).await?;
     stack.0.pop();
     let now = library

@@ -63,6 +63,12 @@ impl Framing {
         })
     }
 
+    /// Whether all of it lies in the other picture.
+    pub fn is_inside(self) -> bool {
+        let mut edges = self.across.into_iter().chain(self.down);
+        edges.all(|edge| (-SAME_EDGE..=WHOLE + SAME_EDGE).contains(&edge))
+    }
+
     /// How a third picture lies in the other one, if `inner` says how it lies in this one.
     #[must_use]
     pub fn then(self, inner: Self) -> Self {

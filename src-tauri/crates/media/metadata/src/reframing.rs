@@ -88,6 +88,11 @@ impl Reframing {
         self.from.tones == self.to.tones && self.framing().is_some_and(Framing::is_whole)
     }
 
+    /// Whether the other version has all of the first one's picture, and perhaps more.
+    pub fn keeps_whole_picture(self) -> bool {
+        self.framing().is_some_and(Framing::is_inside)
+    }
+
     /// The same part of the picture. `None` if the other version lacks it, or if its place there is unknown.
     pub fn of_area(self, area: Area) -> Option<Area> {
         self.framing()?.of_area(area)

@@ -30,6 +30,11 @@ impl Rights {
             (rights, edit @ LibraryEdit::Purged { .. }) => {
                 (rights != Self::Adopted).then_some(edit)
             }
+            // Another branch did not know what this one has taken away.
+            (Self::Adopted, LibraryEdit::Publication(edit)) => {
+                Some(LibraryEdit::Publication(Box::new(edit.without_additions())))
+            }
+            (_, edit @ LibraryEdit::Publication(_)) => Some(edit),
             (rights, edit @ LibraryEdit::AccessResumed(_)) => {
                 (rights == Self::Remainder).then_some(edit)
             }

@@ -5,9 +5,11 @@
 
 mod adding;
 mod blocks;
+mod expiry;
 mod labels;
 pub(crate) mod levels;
 mod originals;
+mod publishing;
 mod removal;
 mod reread;
 mod undo;
@@ -23,11 +25,12 @@ use kinfolio_edits::upload_note::UploadNote;
 
 use crate::held_rows::HeldRow;
 use crate::pending_rights::Rights;
+use crate::published::Lists;
 use crate::row::{HistoryKind, HistoryRow, PhotoRow, UnseenRow};
 use crate::state::{EditPosition, Verified};
 use crate::working::{WORKING_MAX, Working};
 use crate::writing::Tables;
-use crate::{CatalogError, tables};
+use crate::{CatalogError, LinkId, tables};
 pub(super) use blocks::BlockReplay;
 pub use blocks::Source;
 use levels::Levels;
@@ -36,6 +39,9 @@ use levels::Levels;
 pub(super) struct Replay<'t> {
     pub(super) state: Tables<'t>,
     levels: Levels,
+    lists: Lists,
+    /// See [`tables::NEXT_EXPIRY_KEY`].
+    next_expiry_ms: Option<i64>,
     working: BTreeMap<FileHash, Box<Working>>,
     /// Number of history rows since the working set was last stored.
     remembered: usize,
@@ -70,6 +76,8 @@ impl<'t> Replay<'t> {
     pub(super) fn on(state: Tables<'t>) -> Result<Self, CatalogError> {
         Ok(Replay {
             levels: state.row(tables::LEVELS_KEY)?,
+            lists: state.row(tables::LISTS_KEY)?,
+            next_expiry_ms: state.row(tables::NEXT_EXPIRY_KEY)?,
             state,
             working: BTreeMap::new(),
             remembered: 0,
@@ -117,8 +125,11 @@ impl<'t> Replay<'t> {
         }
         let place = &place;
         self.was_wide |= super::pending::reach(&edit).is_none();
+        self.follow_time(place)?;
+        let watch = self.watch(&edit)?;
         self.apply(place, edit, payload)?;
-        self.keep_siblings(place)
+        self.keep_siblings(place)?;
+        watch.map_or(Ok(()), |watch| self.take_away(place, &watch))
     }
 
     fn apply(
@@ -200,7 +211,9 @@ impl<'t> Replay<'t> {
             LibraryEdit::FoundIn { photos, folder } => self.found_in(place, &photos, &folder),
             LibraryEdit::Settings(change) => {
                 self.keep_arranged(place, &change)?;
-                self.state.put_settings(&place.author, change)
+                self.follow_links(place, &change)?;
+                self.state.put_settings(&place.author, change)?;
+                self.find_next_expiry()
             }
             LibraryEdit::Place(change) => {
                 self.state
@@ -231,8 +244,10 @@ impl<'t> Replay<'t> {
             LibraryEdit::AccessResumed(some) => self.state.change_paused(|all| all.resume(&some)),
             LibraryEdit::CloudLink(id, step) => {
                 let device = place.author.stamp.edit().device;
+                self.follow_cloud_link(place, LinkId(id), &step)?;
                 self.state.put_cloud_link(device, id, step)
             }
+            LibraryEdit::Publication(edit) => self.publish(place, *edit),
             LibraryEdit::Nothing | LibraryEdit::Supports(_) => Ok(()),
         }
     }

@@ -2,7 +2,7 @@
 
 use kinfolio_edits::photo::PhotoFile;
 
-use crate::{CatalogError, View};
+use crate::{CatalogError, View, tables};
 
 /// What kind of sender something is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,7 +41,7 @@ pub fn sender_key_of(photo: &PhotoFile) -> u64 {
 }
 
 impl View {
-    /// All of them. Those that were removed have lost their names.
+    /// All of them. Removed tokens have lost their names, and the guests of a link that has ended have not.
     pub fn senders(&self) -> Result<Vec<NamedSender>, CatalogError> {
         let named = |id: &[u8], name: String, kind| NamedSender {
             key: sender_key(id),
@@ -55,13 +55,12 @@ impl View {
         for (hash, (token, _)) in self.tokens()? {
             senders.push(named(&hash, token.name, SenderKind::Phone));
         }
-        for (name, album) in self.albums()? {
-            senders.extend(
-                album
-                    .links
-                    .keys()
-                    .map(|hash| named(hash, name.clone(), SenderKind::Guests)),
-            );
+        for key in [tables::LISTS_KEY, tables::FORMER_LISTS_KEY] {
+            let links = self.lists_under(key)?.into_iter();
+            for (id, link) in links.filter(|(_, link)| !link.list.is_in_cloud) {
+                let name = link.album.unwrap_or(link.list.title);
+                senders.push(named(&id.0, name, SenderKind::Guests));
+            }
         }
         Ok(senders)
     }

@@ -3,7 +3,7 @@
 mod history;
 mod household;
 mod previews;
-mod records;
+pub(super) mod records;
 mod removal;
 mod unlisted;
 mod versions;
@@ -16,16 +16,15 @@ use kinfolio_edits::ids::{ActionId, FileHash, ImportId};
 use kinfolio_edits::label::LabelKind;
 use kinfolio_edits::payload::{ActionName, LibraryEdit, PhotoAdded};
 use kinfolio_edits::photo::{HistoryEntry, LabelCount, MonthCount, PhotoFile, TimelineRow, Undone};
-use kinfolio_metadata::{Contents, YearMonth};
+use kinfolio_metadata::YearMonth;
 use redb::ReadTransaction;
 
 use crate::row;
 use crate::state::{EditPosition, Step};
-use crate::storage::{Overlay, ReadableTable, Reader, StoredValue};
+use crate::storage::{ReadableTable, Reader};
 use crate::unlisted::{ALL_DAYS, Apart, visibility};
-use crate::versions::values_in;
 use crate::{Catalog, CatalogError, hash, tables};
-use records::record;
+use records::whole_record;
 
 /// The catalogue at one height. All methods fail only if the file cannot be read.
 #[derive(Clone)]
@@ -58,7 +57,6 @@ impl Snapshot {
         let transaction = Reader {
             transaction: transaction.into(),
             has_pending: false,
-            overlay: Overlay::default(),
         };
         Ok(Snapshot {
             transaction,
@@ -98,28 +96,7 @@ impl Snapshot {
             let Some(row) = rows.get_as_shown(id)?.filter(|_| is_shown) else {
                 continue;
             };
-            let words = |at| edits.get(at)?.ok_or(CatalogError::Row("edits"));
-            let reread = row.reread.map(words).transpose()?;
-            let reread = reread.as_ref().map(StoredValue::value);
-            let mut photo = record(words(row.facts)?.value(), reread, &row, visibility, &places)?;
-            if let Some(at) = row.drawn {
-                let Ok(LibraryEdit::Drawn(_, drawing)) = LibraryEdit::decode(words(at)?.value())
-                else {
-                    return Err(CatalogError::Row("edits"));
-                };
-                photo.metadata.complete(drawing);
-            }
-            if let Some(by) = row
-                .version
-                .values_by
-                .filter(|by| by.position() != row.facts)
-            {
-                photo.metadata.contents = Some(Contents {
-                    picture: row.version.picture.clone(),
-                    values: values_in(words(by.position())?.value())?,
-                });
-            }
-            photos.push(photo);
+            photos.push(whole_record(&edits, &row, visibility, &places)?);
         }
         Ok(photos)
     }

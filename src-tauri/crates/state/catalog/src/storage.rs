@@ -9,15 +9,13 @@ mod disk;
 mod header;
 mod key;
 mod layers;
-mod overlay;
 mod raw;
 
-use std::cell::RefCell;
 use std::marker::PhantomData;
 use std::ops::{Bound, RangeBounds};
 use std::sync::Arc;
 
-use redb::{ReadTransaction, TableError, Value, WriteTransaction};
+use redb::{ReadOnlyTable, ReadTransaction, TableError, Value, WriteTransaction};
 
 pub(super) use any_table::AnyTable;
 use buffer::Buffered;
@@ -28,9 +26,7 @@ pub(super) use key::Key;
 use key::KeyBytes;
 use layers::Layered;
 pub(super) use layers::{LayerNames, drop_pending};
-pub(super) use overlay::Overlay;
-use overlay::{Overlaid, Writable};
-use raw::{Bounds, Bytes, RawTable, Result};
+use raw::{Bounds, Bytes, Raw, RawTable, Result};
 
 /// A table's name, with the types of its keys and values. [`table!`] makes one.
 #[derive(Clone, Copy)]
@@ -66,7 +62,7 @@ impl<K, V> TableDefinition<K, V> {
 
     /// Opens it for reading, without its pending layer.
     pub(super) fn read(self, transaction: &ReadTransaction) -> Result<ReadTable<K, V>, TableError> {
-        open_to_read(transaction, &Overlay::default(), self.layers, false).map(Typed::new)
+        open_to_read(transaction, self.layers, false).map(Typed::new)
     }
 
     /// Opens or creates it for writing, without its pending layer and without a buffer.
@@ -83,21 +79,14 @@ impl<K, V> TableDefinition<K, V> {
 pub(super) struct Reader {
     pub(super) transaction: Arc<ReadTransaction>,
     pub(super) has_pending: bool,
-    /// Empty unless it shows what edits would do.
-    pub(super) overlay: Overlay,
 }
 
 /// The same for writing.
 #[derive(Clone, Copy)]
-pub(super) enum Writer<'t> {
-    /// It writes to the file.
-    ToFile {
-        transaction: &'t WriteTransaction,
-        buffers: &'t Buffers,
-        has_pending: bool,
-    },
-    /// It reads what the reader does, and writes to an overlay that begins as the reader's.
-    ToOverlay(&'t Reader, &'t RefCell<Overlay>),
+pub(super) struct Writer<'t> {
+    pub(super) transaction: &'t WriteTransaction,
+    pub(super) buffers: &'t Buffers,
+    pub(super) has_pending: bool,
 }
 
 impl Reader {
@@ -105,13 +94,7 @@ impl Reader {
         &self,
         table: TableDefinition<K, V>,
     ) -> Result<ReadTable<K, V>, TableError> {
-        open_to_read(
-            &self.transaction,
-            &self.overlay,
-            table.layers,
-            self.has_pending,
-        )
-        .map(Typed::new)
+        open_to_read(&self.transaction, table.layers, self.has_pending).map(Typed::new)
     }
 }
 
@@ -120,31 +103,24 @@ impl<'t> Writer<'t> {
         self,
         table: TableDefinition<K, V>,
     ) -> Result<Table<'t, K, V>, TableError> {
-        self.open_layers(table.layers).map(Typed::new)
-    }
-
-    fn open_layers(self, names: LayerNames) -> Result<Layered<Writable<'t>>, TableError> {
-        match self {
-            Self::ToFile {
-                transaction,
-                buffers,
-                has_pending,
-            } => open_to_write(transaction, Some(buffers), names, has_pending),
-            Self::ToOverlay(reader, overlay) => Layered::open(names, reader.has_pending, |layer| {
-                let table = overlay.borrow().open(&reader.transaction, layer)?;
-                Ok(Writable::InOverlay(table, overlay, layer))
-            }),
-        }
+        open_to_write(
+            self.transaction,
+            Some(self.buffers),
+            table.layers,
+            self.has_pending,
+        )
+        .map(Typed::new)
     }
 }
 
 fn open_to_read(
     transaction: &ReadTransaction,
-    overlay: &Overlay,
     names: LayerNames,
     has_pending: bool,
-) -> Result<Layered<Overlaid>, TableError> {
-    Layered::open(names, has_pending, |layer| overlay.open(transaction, layer))
+) -> Result<Layered<ReadOnlyTable<Raw, Raw>>, TableError> {
+    Layered::open(names, has_pending, |layer| {
+        transaction.open_table(redb::TableDefinition::new(layer))
+    })
 }
 
 fn open_to_write<'t>(
@@ -152,8 +128,8 @@ fn open_to_write<'t>(
     buffers: Option<&'t Buffers>,
     names: LayerNames,
     has_pending: bool,
-) -> Result<Layered<Writable<'t>>, TableError> {
-    let open = |layer| Buffered::open(transaction, buffers, layer).map(Writable::InFile);
+) -> Result<Layered<Buffered<'t>>, TableError> {
+    let open = |layer| Buffered::open(transaction, buffers, layer);
     Layered::open(names, has_pending, open)
 }
 
@@ -163,8 +139,8 @@ pub(super) struct Typed<T, K, V> {
     types: PhantomData<(K, V)>,
 }
 
-pub(super) type Table<'t, K, V> = Typed<Writable<'t>, K, V>;
-pub(super) type ReadTable<K, V> = Typed<Overlaid, K, V>;
+pub(super) type Table<'t, K, V> = Typed<Buffered<'t>, K, V>;
+pub(super) type ReadTable<K, V> = Typed<ReadOnlyTable<Raw, Raw>, K, V>;
 
 impl<T, K, V> Typed<T, K, V> {
     fn new(raw: Layered<T>) -> Self {

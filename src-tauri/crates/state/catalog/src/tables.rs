@@ -14,10 +14,11 @@ use crate::storage::{self, AnyTable, Key, ReadableTable as _, Table, TableDefini
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt. Unlike
 /// [`storage::FILE_FORMAT`], it is a part of the state hash.
-pub(super) const FORMAT: u64 = 34;
+pub(super) const FORMAT: u64 = 35;
 
 pub(super) type Id = &'static [u8; 32];
 pub(super) type Device = &'static [u8; 16];
+pub(super) type Link = &'static [u8; 8];
 pub(super) type Action = &'static [u8; 8];
 
 /// Photo → the height at which it was added first.
@@ -112,6 +113,8 @@ pub(super) const ADOPTED: TableDefinition<(Device, u64, u64, u64), ()> = table!(
 pub(super) const PICTURES: TableDefinition<(&[u8; 16], Id), ()> = table!("pictures");
 /// A version that is not shown → the one that is.
 pub(super) const VERSIONS: TableDefinition<Id, Id> = table!("versions");
+/// (Link, version of a photo) → [`kinfolio_edits::publication::ListEntry`].
+pub(super) const PUBLISHED: TableDefinition<(Link, Id), &[u8]> = table!("published");
 /// The numbers listed below.
 pub(super) const META: TableDefinition<&str, u64> = table!("meta");
 
@@ -126,6 +129,12 @@ pub(super) const FOLDERS_KEY: &str = "backup folders";
 pub(super) const IN_PLACE_KEY: &str = "folders in place";
 pub(super) const STANDINGS_KEY: &str = "standings";
 pub(super) const CLOUD_LINKS_KEY: &str = "cloud links";
+/// The [`crate::published::Lists`] of the links that are not revoked.
+pub(super) const LISTS_KEY: &str = "published lists";
+/// The same for revoked links, after whose albums their guests are still named.
+pub(super) const FORMER_LISTS_KEY: &str = "former lists";
+/// When the next link or token expires, in Unix milliseconds.
+pub(super) const NEXT_EXPIRY_KEY: &str = "next expiry";
 pub(super) const PAUSED_ACCESS_KEY: &str = "paused access";
 pub(super) const WRITERS_KEY: &str = "writers";
 /// The [`kinfolio_edits::own_place::PlaceLog`], and the places that it results in.
@@ -191,6 +200,7 @@ pub(super) static ALL: &[AnyTable] = &[
     META.untyped(),
     PICTURES.untyped(),
     VERSIONS.untyped(),
+    PUBLISHED.untyped(),
 ];
 
 /// Creates every table, so that reads never find one missing.

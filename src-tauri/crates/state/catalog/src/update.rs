@@ -179,7 +179,7 @@ impl Update<'_> {
     }
 
     fn replay(&self, has_pending: bool) -> Result<BlockReplay<'_>, CatalogError> {
-        let layers = Writer::ToFile {
+        let layers = Writer {
             transaction: &self.transaction,
             buffers: &self.buffers,
             has_pending,

@@ -30,7 +30,7 @@ use kinfolio_metadata::Adjustments;
 use crate::pending::{BatchRow, last_batch};
 use crate::storage::ReadableTable;
 use crate::unlisted::Apart;
-use crate::{Catalog, CatalogError, Snapshot, tables};
+use crate::{Catalog, CatalogError, LinkId, Snapshot, tables};
 pub use adoption::Divided;
 pub use changes::Cursor;
 pub use held::Held;
@@ -50,8 +50,6 @@ pub struct View {
     revision: Revision,
     /// What its months leave out.
     left_out: &'static [Apart],
-    /// How many trials it includes, see [`View::after`].
-    pub(super) trials: u64,
 }
 
 impl View {
@@ -64,7 +62,6 @@ impl View {
             decided,
             last_batch,
             revision: 1,
-            trials: 0,
             left_out: &[Apart::Hidden, Apart::Archived],
         })
     }
@@ -158,12 +155,18 @@ impl View {
         Ok(tokens.into_iter().map(with_state).collect())
     }
 
-    /// The albums that have settings, by name. The links of a stolen device are left out.
+    /// The albums that have settings, by name. The links of a stolen device or a removed token are left out.
     pub fn albums(&self) -> Result<BTreeMap<String, Album>, CatalogError> {
         let standings = self.standings()?;
         let mut log = self.album_log()?;
         log.forget_links_of(|device| standings.theft_of(device).is_some());
         let mut albums = log.albums(&self.renames()?);
+        let orphaned = self.orphaned_links()?;
+        for album in albums.values_mut() {
+            album
+                .links
+                .retain(|hash, _| !orphaned.contains(&LinkId::of(hash)));
+        }
         if self.count_other_versions()? > 0 {
             for album in albums.values_mut() {
                 for id in album.cover.iter_mut().chain(&mut album.sequence) {

@@ -4,6 +4,7 @@
 mod copies;
 mod household;
 mod photos;
+mod published;
 mod unlisted;
 mod versions;
 mod whole_photos;
@@ -22,7 +23,7 @@ use crate::photo_rows::WritableRows;
 use crate::row::{self, HistoryRow, PhotoRow};
 use crate::state::{EditPosition, Step};
 use crate::storage::{ReadableTable, Table, Writer};
-use crate::tables::{Action, Device, Id};
+use crate::tables::{Action, Device, Id, Link};
 use crate::{CatalogError, tables};
 use crate::{FileHash, MemberVersions, Undone};
 use unlisted::Unlisted;
@@ -67,6 +68,7 @@ pub(super) struct Tables<'t> {
     adopted: Table<'t, (Device, u64, u64, u64), ()>,
     pictures: Table<'t, (&'static [u8; 16], Id), ()>,
     versions: Table<'t, Id, Id>,
+    published: Table<'t, (Link, Id), &'static [u8]>,
     pub(super) member_versions: MemberVersions,
     /// See [`tables::HEARD_KEY`].
     pub(super) heard: BTreeMap<[u8; 16], Height>,
@@ -115,6 +117,7 @@ impl<'t> Tables<'t> {
             adopted: transaction.open_table(tables::ADOPTED)?,
             pictures: transaction.open_table(tables::PICTURES)?,
             versions: transaction.open_table(tables::VERSIONS)?,
+            published: transaction.open_table(tables::PUBLISHED)?,
             meta: transaction.open_table(tables::META)?,
             upload_notes: transaction.open_table(tables::UPLOAD_NOTES)?,
         })

@@ -2,7 +2,7 @@
 //!
 //! [`Core`] owns the ledger's node, the catalogue and the search index that follow the ledger ([`projection`]), the
 //! files of photos ([`stores`]) and the background work ([`tasks`]). Features ask questions through [`reading`], and
-//! submit edits through [`writing`], where each edit passes the [`gate`].
+//! submit edits through [`writing`].
 //!
 //! The core knows no feature. What features need from each other is declared as traits in [`services`].
 
@@ -11,11 +11,11 @@ pub mod copies;
 pub mod error;
 pub mod event;
 pub mod folder;
-pub mod gate;
 pub mod household;
 pub mod lifecycle;
 pub mod messages;
 pub mod outgoing;
+pub mod outsiders;
 mod payload;
 pub mod pending;
 pub mod projection;
@@ -28,7 +28,7 @@ pub mod unseen;
 pub mod writing;
 
 use std::path::Path;
-use std::sync::{Arc, OnceLock, Weak};
+use std::sync::Arc;
 
 use kinfolio_node::engine::VotingStatus;
 use kinfolio_node::{DeviceId, Node, SubmitError};
@@ -43,7 +43,7 @@ use folder::layout::Layout;
 use lifecycle::opening::Locked;
 use projection::Projection;
 use projection::rebuilding::Reporter;
-use services::{Findings, NoBackup};
+use services::NoBackup;
 use stores::Stores;
 use tasks::Tasks;
 use tasks::power::Power;
@@ -65,8 +65,6 @@ struct Inner {
     copies: Copies,
     former_folders: household::former_folders::Cache,
     unrecorded_reports: Vec<kinfolio_catalog::Report>,
-    /// The reference is weak, because recognition holds a `Core`, and a cycle would keep the library open.
-    findings: OnceLock<Weak<dyn Findings>>,
     tasks: Tasks,
     power: Power,
     listener: Listener<Event>,
@@ -120,21 +118,6 @@ impl Core {
     /// What the tasks that write edits share.
     pub fn writing(&self) -> &Writing {
         &self.inner.writing
-    }
-
-    /// Gives the core the findings of recognition, which the gate needs to run the searches of smart albums. Only the
-    /// first call has an effect.
-    pub fn search_with(&self, findings: &Arc<dyn Findings>) {
-        self.inner.findings.get_or_init(|| Arc::downgrade(findings));
-    }
-
-    /// A searcher that includes hidden photos. `None` while the library opens or closes.
-    fn searcher(&self) -> Option<reading::query::Searcher> {
-        let findings = self.inner.findings.get()?.upgrade()?;
-        Some(reading::query::Searcher::new(
-            self.showing_hidden(true),
-            findings,
-        ))
     }
 
     /// The files of photos on this device.

@@ -2,7 +2,7 @@
 //!
 //! For example, two PCs are never on at the same time, so they cannot decide a block. Each puts its pending batches
 //! into the backup as *bundles*, and [`take`] lets the other PC show them. The backup and the devices in reach both
-//! implement [`Source`]. Each batch passes the gate first, because it may come from a stolen device.
+//! implement [`Source`]. Each batch passes the guard first, because it may come from a stolen device.
 //! `docs/internals/ledger.md` has the design.
 
 mod devices;
@@ -13,7 +13,7 @@ use bytes::Bytes;
 use kinfolio_node::{Bundle, BundleError, BundlePlan, DeviceId, EditRange, Holding, Intake, Node};
 
 use crate::error::{LibraryError, Result};
-use crate::gate::Gate;
+use crate::outsiders::Guard;
 pub(crate) use devices::FromDevices;
 
 pub use devices::{Offer, has_heard_all};
@@ -47,10 +47,10 @@ pub enum Finding {
     Refused(BundleError),
 }
 
-/// Reads the bundles with [`Finding::Open`] that `is_wanted` accepts, and gives their new edits to the node if the gate
+/// Reads the bundles with [`Finding::Open`] that `is_wanted` accepts, and gives their new edits to the node if the guard
 /// lets them pass. Updates the findings in `listing`, and returns whether any batch was taken.
 pub async fn take<S: Source>(
-    (node, gate): (&Node, &mut Gate),
+    (node, guard): (&Node, &mut Guard),
     source: &S,
     listing: &mut Listing<S::Name>,
     intake: Intake,
@@ -69,7 +69,7 @@ pub async fn take<S: Source>(
             wanted.push((*range, name));
         }
     }
-    let stolen = apply_reports(gate, source, wanted).await?;
+    let stolen = note_reports(guard, source, wanted).await?;
     let mut taken = 0;
     // Devices build on each other's edits, so a bundle that has to wait in one pass may be taken in the next.
     loop {
@@ -78,8 +78,7 @@ pub async fn take<S: Source>(
         let mut blocked_devices = BTreeSet::new();
         let open = listing.iter_mut();
         let mut open = Vec::from_iter(open.filter(|(_, finding)| **finding == Finding::Open));
-        // A thief's edit is judged on top of all the family's work. It may look harmless only as long as this device
-        // does not know that the family has trashed its photo.
+        // The family's work comes first, so that a thief's edit of the same photo cannot get ahead of it.
         open.sort_by_key(|((range, _), _)| stolen.contains(&range.author.device));
         for ((range, name), finding) in open {
             if blocked_devices.contains(&range.author.device)
@@ -91,7 +90,7 @@ pub async fn take<S: Source>(
                 continue;
             };
             let carried = match Bundle::decode(&bytes, *range) {
-                Ok(bundle) if !passes(gate, &bundle).await? => Ok(0),
+                Ok(bundle) if !passes(guard, &bundle)? => Ok(0),
                 Ok(bundle) => node
                     .carry(bundle, intake)
                     .await
@@ -112,11 +111,11 @@ pub async fn take<S: Source>(
     }
 }
 
-/// Gives the gate the reports in all these bundles before any bundle is checked. One device may report the theft of
+/// Gives the guard the reports in all these bundles before any bundle is checked. One device may report the theft of
 /// another device whose bundles come first in the listing, as when a restored PC finds both in the backup.
 /// Returns the stolen devices, if there are bundles of several devices.
-async fn apply_reports<S: Source>(
-    gate: &mut Gate,
+async fn note_reports<S: Source>(
+    guard: &mut Guard,
     source: &S,
     bundles: Vec<(EditRange, &S::Name)>,
 ) -> Result<BTreeSet<DeviceId>> {
@@ -130,17 +129,21 @@ async fn apply_reports<S: Source>(
             .iter()
             .flat_map(|bundle| &bundle.batches)
         {
-            gate.apply_reports(batch)?;
+            guard.note_reports(batch)?;
         }
     }
-    gate.expect_batches_of(devices)
+    let mut stolen = BTreeSet::new();
+    for device in devices {
+        stolen.extend(guard.is_stolen(device)?.then_some(device));
+    }
+    Ok(stolen)
 }
 
-/// Whether the gate lets all batches of a bundle pass. A stolen device's bundle that does not pass stays where it is,
+/// Whether the guard lets all batches of a bundle pass. A stolen device's bundle that does not pass stays where it is,
 /// and a person is asked about it after the removal.
-async fn passes(gate: &mut Gate, bundle: &Bundle) -> Result<bool> {
+fn passes(guard: &mut Guard, bundle: &Bundle) -> Result<bool> {
     for batch in &bundle.batches {
-        if !gate.may_carry(batch).await? {
+        if !guard.may_carry(batch)? {
             return Ok(false);
         }
     }

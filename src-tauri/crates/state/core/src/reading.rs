@@ -4,6 +4,7 @@
 //! [`Core::read`] or [`Core::view`], which respect that. `Core::projection` always has all photos, so an answer from
 //! there could show a hidden photo to a phone.
 
+pub mod albums;
 pub mod cache_invalidation;
 pub mod change_feed;
 pub mod earlier_values;

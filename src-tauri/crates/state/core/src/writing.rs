@@ -1,11 +1,12 @@
 //! Writes edits to the ledger.
 //!
 //! [`submit`] is the way in for every edit of this device. The other modules handle special cases around it: changes
-//! that the gate has held ([`held`]), purges that conflict with other work ([`purge_conflict`]), [`reports`] of stolen
-//! devices, the progress of [`large_changes`], and a [`wrong_clock`].
+//! that wait for a person ([`held`]), [`publishing`] through links, purges that conflict with other work
+//! ([`purge_conflict`]), [`reports`] of stolen devices, the progress of [`large_changes`], and a [`wrong_clock`].
 
 pub mod held;
 pub mod large_changes;
+pub mod publishing;
 pub mod purge_conflict;
 pub mod reports;
 pub mod submit;

@@ -65,12 +65,21 @@ pub struct Link {
     pub created_ms: i64,
     /// When it expires, in Unix milliseconds.
     pub expires_ms: i64,
+    /// Whether the ledger has an edit from after that time. Only the catalogue sets this.
+    pub has_expired: bool,
     /// Argon2id, as a PHC string.
     pub password_hash: Option<String>,
     /// Whether visitors may add photos.
     pub uploads: bool,
     /// Whether visitors may download originals.
     pub originals: bool,
+}
+
+impl Link {
+    /// Whether its time is over, by this clock or by an earlier one.
+    pub fn is_expired(&self, now_ms: i64) -> bool {
+        self.has_expired || self.expires_ms <= now_ms
+    }
 }
 
 /// All settings of an album.
@@ -224,6 +233,20 @@ impl AlbumLog {
             AlbumSetting::Link(hash, Some(link)) => Some((hash, link)),
             _ => None,
         })
+    }
+
+    /// Marks the links whose time is over, and returns them.
+    pub fn expire_links(&mut self, now_ms: i64) -> Vec<LinkHash> {
+        let mut expired = Vec::new();
+        for entry in &mut self.0 {
+            if let AlbumSetting::Link(hash, Some(link)) = &mut entry.setting
+                && link.is_expired(now_ms)
+            {
+                link.has_expired = true;
+                expired.push(*hash);
+            }
+        }
+        expired
     }
 
     /// Leaves out the links that some devices have made.

@@ -1,4 +1,6 @@
-//! Changes that wait, because a link would show more or a hidden photo would be shown. `core/gate.rs` decides which.
+//! Edits of another branch that wait, because they would show a hidden photo. `core/outsiders.rs` decides which.
+//!
+//! Up to format 5, edits also waited if a link would show more. A migration applies those.
 
 use bytes::Bytes;
 use kinfolio_chain::DeviceId;
@@ -14,9 +16,9 @@ hex_id!(
 pub struct HeldChange {
     /// Its id.
     pub id: HeldId,
-    /// The device that applies it once no link is in the way. Otherwise each PC would apply it.
+    /// The device that has held it. Only that one applies it in the migration, or each PC would.
     pub holder: DeviceId,
-    /// The albums whose links would show more.
+    /// The albums whose links would have shown more, up to format 5.
     pub albums: Vec<String>,
     /// Whether it would show a hidden photo. Only a person applies it then.
     pub unhides: bool,

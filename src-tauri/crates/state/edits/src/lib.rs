@@ -21,6 +21,7 @@ pub mod paused_access;
 pub mod payload;
 pub mod people;
 pub mod photo;
+pub mod publication;
 mod register;
 pub mod rules;
 pub mod settings;
@@ -57,6 +58,7 @@ pub use photo::{
     Action, ActionKind, Conflict, Field, FieldValue, HistoryEntry, HistoryEvent, LabelCount,
     MonthCount, Part, PhotoFile, TimelineRow, Undone, Written,
 };
+pub use publication::{LinkId, Publication, PublishedPhoto};
 pub use rules::RulesVersion;
 pub use settings::{
     Placement, Setting, SettingConflict, Settings, SettingsChange, SettingsError, Span,

@@ -22,6 +22,7 @@ use crate::ids::{ActionId, FileHash, ImportId};
 use crate::label::{LabelKind, LabelRename};
 use crate::own_place::PlaceChange;
 use crate::paused_access::{PausedAccess, SecretHashes};
+use crate::publication::Publication;
 use crate::rules::RulesVersion;
 use crate::settings::SettingsChange;
 use crate::standing::Report;
@@ -190,6 +191,8 @@ pub enum LibraryEdit {
     Reported(Report),
     /// Something has happened to a link whose files are in a cloud.
     CloudLink(CloudLinkId, cloud_link::Step),
+    /// The list of what a link shows is changed.
+    Publication(Box<Publication>),
     /// A restore closes what it has brought back.
     AccessPaused(PausedAccess),
     /// A person lets paused tokens and links work again.
@@ -212,7 +215,7 @@ pub struct EditContext {
     pub action: Option<ActionId>,
     /// When it was written, in Unix milliseconds by its author's clock; `None` if no user caused it.
     pub written_ms: Option<i64>,
-    /// The phone on which a person made it.
+    /// The phone on which a person made it. The edit that makes a link names any token here.
     pub phone: Option<SenderId>,
     /// The rules by which it was written. The parts of an adopted edit keep those of the original.
     pub rules: RulesVersion,

@@ -15,7 +15,6 @@ mod taken;
 mod understanding;
 mod value;
 
-use std::collections::BTreeMap;
 use std::ops::{Bound, Range};
 
 use jiff::civil::Date;
@@ -58,8 +57,6 @@ pub struct Query {
     understood: Understood,
     /// Whether it is from [`Query::guesses`].
     is_guessing: bool,
-    /// See [`Query::with_new_versions`].
-    new_versions: BTreeMap<FileHash, FileHash>,
     /// Whether archived photos are left out, unless it mentions them.
     leaves_out_archive: bool,
     /// By how much the local time is ahead of UTC.

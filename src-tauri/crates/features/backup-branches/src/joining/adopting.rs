@@ -4,8 +4,8 @@
 //! - It is skipped if the ledger has it already, or if it contains only a device's reports about itself.
 //! - It waits for a person if its device was removed, or if the newest recovery key has not confirmed its branch. The
 //!   device may be a stolen laptop, so all later work on that branch waits too.
-//! - Otherwise it is adopted: this device signs a *copy* without the tokens, links, settings and purges. The gate holds
-//!   back what would show more to other people, such as the unhiding of a photo.
+//! - Otherwise it is adopted: this device signs a *copy* without the tokens, links, settings and purges. The guard holds
+//!   back the unhiding of a photo.
 //!
 //! A copy keeps the ids of the original edits. The ledger therefore takes it once, however many devices adopt it.
 
@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 use kinfolio_catalog::{Divided, FileHash, SettingsChange, Source, View};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::gate::{Gate, Passed};
+use kinfolio_core::outsiders::{Adopted, Guard};
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_node::{
     Batch, DeviceId, EditId, EditRange, EpochId, Height, Holding, MEMBERS_MAX, Node, Note, Payload,
@@ -53,7 +53,7 @@ pub enum WaitReason {
     Removed,
     /// The newest recovery key has not confirmed their branch.
     OldKey,
-    /// They could unhide a photo, or make a link show more.
+    /// They could unhide a photo.
     ShowsMore,
 }
 
@@ -106,7 +106,7 @@ pub(super) enum Coverage {
 /// Adopts batches into one ledger.
 pub struct Adopter<'a> {
     pub(super) node: &'a Node,
-    gate: Gate,
+    guard: Guard,
     /// The epochs that the newest recovery key has confirmed. `None` if the key was never replaced.
     pub(super) confirmed: Option<BTreeSet<String>>,
     /// The device whose work a person has just accepted.
@@ -165,11 +165,11 @@ pub async fn ledger_has(node: &Node, ranges: Vec<EditRange>) -> Result<Vec<bool>
 }
 
 impl<'a> Adopter<'a> {
-    /// An adopter that writes to the ledger of `node`, and asks `gate` about each copy.
-    pub fn new(node: &'a Node, gate: Gate) -> Self {
+    /// An adopter that writes to the ledger of `node`, and asks `guard` about each copy.
+    pub fn new(node: &'a Node, guard: Guard) -> Self {
         Self {
             node,
-            gate,
+            guard,
             confirmed: None,
             accepted: None,
             copies: Vec::new(),
@@ -208,7 +208,7 @@ impl<'a> Adopter<'a> {
 
     /// Decides about one batch, by the rules in the module's header. Returns false if the batch is refused because of
     /// its signature. The copies are only collected: [`Self::write_copies`] writes them.
-    pub(super) async fn decide(
+    pub(super) fn decide(
         &mut self,
         findings: &mut Findings,
         history: &mut BranchHistory,
@@ -261,13 +261,13 @@ impl<'a> Adopter<'a> {
         };
         // The part that version 0.4 left out is added as a held change, so that a person can still accept it.
         if coverage == Coverage::Divided {
-            let parts = block_in_place(|| divide(self.gate.view(), self.node, batch))?;
-            let payloads = parts.into_iter().map(|part| part.now).collect();
+            let parts = block_in_place(|| divide(self.guard.view(), self.node, batch))?;
+            let payloads = Vec::from_iter(parts.into_iter().map(|part| part.now));
             self.copies.push(second_copy(
                 held::mirror(source.first),
                 &source,
                 summary.range,
-                self.gate.hold_all(payloads),
+                self.guard.hold_all(&payloads),
             ));
         }
         if coverage != Coverage::Nothing {
@@ -277,7 +277,7 @@ impl<'a> Adopter<'a> {
         if summary.range.author.device == RESTORE_AUTHOR {
             return Ok(true);
         }
-        let parts = block_in_place(|| divide(self.gate.view(), self.node, batch))?;
+        let parts = block_in_place(|| divide(self.guard.view(), self.node, batch))?;
         // A bundle counts as taken only with all its batches.
         let is_in_bundle = position.height == Height::MAX;
         let is_work = parts.iter().any(|part| part.is_work) || is_in_bundle;
@@ -296,29 +296,29 @@ impl<'a> Adopter<'a> {
         }
         if is_work {
             let payloads = parts.into_iter().map(|part| part.now).collect();
-            self.copy(source, summary.range, position, payloads).await?;
+            self.copy(source, summary.range, position, payloads)?;
             history.add(position.height, summary.range);
         }
         Ok(true)
     }
 
-    /// Passes the edits of one batch through the gate, and collects the copy. If the gate holds something back, a
+    /// Passes the edits of one batch through the guard, and collects the copy. If the guard holds something back, a
     /// second copy with the held change follows.
-    async fn copy(
+    fn copy(
         &mut self,
         source: Source,
         range: EditRange,
         position: &BatchPosition,
         payloads: Vec<Bytes>,
     ) -> Result<()> {
-        // The history that is being restored has passed the gates of its own devices.
-        let Passed { now, more, .. } = if position.is_restored {
-            Passed {
+        // The history that is being restored is the family's own.
+        let Adopted { now, held: more } = if position.is_restored {
+            Adopted {
                 now: payloads,
-                ..Passed::default()
+                held: Vec::new(),
             }
         } else {
-            self.gate.adopt(&source, payloads).await?
+            block_in_place(|| self.guard.adopt(payloads))?
         };
         let second = (!more.is_empty())
             .then(|| second_copy(held::second_copy_id(source.first), &source, range, more));

@@ -1,6 +1,6 @@
 //! The ids of *second copies*, which record the parts of an adopted batch that wait for a person.
 //!
-//! For example, a batch on another branch tags a photo and unhides it. The tag is adopted at once, but the gate holds
+//! For example, a batch on another branch tags a photo and unhides it. The tag is adopted at once, but the guard holds
 //! back the unhiding. A copy must have as many edits as its batch, so the record of the held change goes into a second
 //! copy. The id of the second copy is computed from that of the first. The ledger therefore takes it once, even if two
 //! PCs adopt the batch.

@@ -249,9 +249,8 @@ impl OtherBranches {
             self.findings.signers.learn_epoch(block);
             let mut is_signed = true;
             for batch in block.batches().iter().zip(&mut coverage) {
-                is_signed &= adopter
-                    .decide(&mut self.findings, &mut cursor.history, &position, batch)
-                    .await?;
+                is_signed &=
+                    adopter.decide(&mut self.findings, &mut cursor.history, &position, batch)?;
             }
             if is_signed {
                 cursor.last_work = Some((header.timestamp_ms, height, header.proposer.device));
@@ -304,9 +303,7 @@ impl OtherBranches {
                 let mut history = cursor.map_or_else(BranchHistory::default, |cursor| {
                     cursor.history.below(Height::MAX)
                 });
-                adopter
-                    .decide(&mut self.findings, &mut history, &position, batch)
-                    .await?;
+                adopter.decide(&mut self.findings, &mut history, &position, batch)?;
                 branch_id = Some(branch.id());
             }
             adopter.write_copies().await?;

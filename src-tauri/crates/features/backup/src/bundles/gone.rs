@@ -11,7 +11,7 @@ use kinfolio_backup_branches::joining::read_bundle;
 use kinfolio_backup_store::{BackupStore, BundleFile};
 use kinfolio_catalog::{FileHash, View};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::gate::Gate;
+use kinfolio_core::outsiders::Guard;
 use kinfolio_core::pending::{self, Finding, Listing};
 use kinfolio_core::projection::updating;
 use kinfolio_messages::Message;
@@ -79,7 +79,7 @@ pub async fn take_before_removal(backup: &Backup, device: DeviceId) {
         let source = &StoredBundles(&store);
         let listing = &mut list(&store).await?;
         pending::take(
-            (backup.node(), &mut Gate::of(backup)),
+            (backup.node(), &mut Guard::of(backup)),
             source,
             listing,
             Intake::Everything,
@@ -110,13 +110,13 @@ impl RestoredBundles {
         foreign_bundles(&self.listing)
     }
 
-    /// The photos that are hidden by the bundles which the gate has refused, or which follow a refused one.
+    /// The photos that are hidden by the bundles which the guard has refused, or which follow a refused one.
     ///
     /// For example, the family's PC reports the laptop as stolen and then hides a photo, and the thief reports the PC.
     /// The restore cannot tell which report is true, so the PC's bundles may wait for a person. The photo must not be
     /// shown meanwhile. A thief gains nothing here, because a stolen device can hide photos until its removal anyway.
     ///
-    /// If two devices have reported each other, all bundles count. The gate may then have let the thief's unhiding
+    /// If two devices have reported each other, all bundles count. The guard may then have let the thief's unhiding
     /// pass, because the PC's bundle that hides the photo was taken later.
     pub(crate) async fn hidden_by_waiting_bundles(
         &self,
@@ -159,11 +159,11 @@ pub(crate) async fn take_for_restore(
 ) -> Result<RestoredBundles> {
     let mut listing = list(store).await?;
     let source = &StoredBundles(store);
-    // Both passes share one gate, because the second has to know the thefts that the first has found.
-    let mut gate = Gate::without_index(view.clone(), node.status().device.id);
+    // Both passes share one guard, because the second has to know the thefts that the first has found.
+    let mut guard = Guard::new(view.clone(), node.status().device.id);
     let is_new = |_: &EditRange, holding| matches!(holding, Holding::Missing | Holding::Late);
     pending::take(
-        (node, &mut gate),
+        (node, &mut guard),
         source,
         &mut listing,
         Intake::InOrder,
@@ -173,7 +173,7 @@ pub(crate) async fn take_for_restore(
     let in_order = listing.clone();
     let is_missing = |_: &EditRange, holding| holding == Holding::Missing;
     pending::take(
-        (node, &mut gate),
+        (node, &mut guard),
         source,
         &mut listing,
         Intake::Everything,

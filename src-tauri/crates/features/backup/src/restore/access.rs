@@ -14,7 +14,6 @@ use kinfolio_catalog::{LibraryEdit, PausedAccess, SecretHashes, SettingsChange, 
 use kinfolio_core::error::{Code, FeatureError, Result};
 use kinfolio_core::writing::submit::send;
 use kinfolio_environment::now_ms;
-use kinfolio_environment::threads::block_in_place;
 use kinfolio_node::Node;
 
 use super::gap::{self, EditOrder};
@@ -104,13 +103,46 @@ pub fn paused_access(backup: &Backup) -> Result<Vec<Paused>> {
         .filter(|hash| !paused.contains(hash))
         .collect();
     // The tokens and links from behind a gap are not in the ledger yet.
-    let behind_gap = gap::settings(backup.layout().root());
-    if !behind_gap.is_empty() {
-        let source = view.own_source(backup.device())?;
-        all = valid_in(&block_in_place(|| view.after(&source, &behind_gap))?.0)?;
+    for payload in gap::settings(backup.layout().root()) {
+        if let Ok(LibraryEdit::Settings(change)) = LibraryEdit::decode(&payload) {
+            follow(&mut all, change);
+        }
     }
     all.retain(|one| !working.contains(&one.hash));
     Ok(all)
+}
+
+/// Adds the tokens and links that a change makes, and removes those that it revokes.
+fn follow(all: &mut Vec<Paused>, change: SettingsChange) {
+    let now = now_ms();
+    let tokens = change.tokens.into_iter();
+    let tokens = tokens.map(|(hash, token)| {
+        (
+            hash,
+            token
+                .filter(|one| !one.is_expired(now))
+                .map(PausedKind::Token),
+        )
+    });
+    let links = change
+        .albums
+        .into_iter()
+        .filter_map(|(name, setting)| match setting {
+            AlbumSetting::Link(hash, link) => Some((
+                hash,
+                link.filter(|one| !one.is_expired(now))
+                    .map(|link| PausedKind::Link(name, link)),
+            )),
+            _ => None,
+        });
+    for (hash, kind) in tokens.chain(links) {
+        all.retain(|one| one.hash != hash);
+        all.extend(kind.map(|kind| Paused { hash, kind }));
+    }
+    all.sort_by_key(|one| match &one.kind {
+        PausedKind::Token(token) => (0, token.name.clone()),
+        PausedKind::Link(album, _) => (1, album.clone()),
+    });
 }
 
 /// The tokens and links of `view` that have not expired, whether they are paused or not.
@@ -120,14 +152,14 @@ fn valid_in(view: &View) -> Result<Vec<Paused>> {
     tokens.sort_by_key(|(_, (token, _))| token.name.clone());
     let mut all = Vec::new();
     for (hash, (token, _)) in tokens {
-        if token.expires_ms.is_none_or(|end| end > now) {
+        if !token.is_expired(now) {
             let kind = PausedKind::Token(token);
             all.push(Paused { hash, kind });
         }
     }
     for (name, album) in view.albums()? {
         for (hash, link) in album.links {
-            if link.expires_ms > now {
+            if !link.is_expired(now) {
                 let kind = PausedKind::Link(name.clone(), link);
                 all.push(Paused { hash, kind });
             }

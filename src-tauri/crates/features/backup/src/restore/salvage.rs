@@ -13,7 +13,7 @@ use kinfolio_backup_branches::joining::{Adopter, OtherBranches, OwnChain, WaitRe
 use kinfolio_backup_store::{BackupStore, OriginalId};
 use kinfolio_catalog::{Catalog, FileHash, HistoryEvent, ImportId, LibraryEdit, PhotoChange, View};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::gate::Gate;
+use kinfolio_core::outsiders::Guard;
 use kinfolio_core::writing::purge_conflict::{taken_out_of_trash, without_details};
 use kinfolio_core::writing::{held, submit};
 use kinfolio_environment::random;
@@ -65,8 +65,8 @@ impl Source<'_> {
         for (_, report) in restored.standings()?.reports() {
             others.findings.signers.remove(report.device);
         }
-        let gate = Gate::without_index(restored.clone(), node.status().device.id);
-        let mut adopter = Adopter::new(node, gate);
+        let guard = Guard::new(restored.clone(), node.status().device.id);
+        let mut adopter = Adopter::new(node, guard);
         others.adopt_all(&mut adopter, store, &self.own).await?;
         let pending = take_for_restore(node, &restored, store).await?;
         drop(restored);

@@ -331,7 +331,10 @@ impl Admission {
         let duplicate = look.await?;
         if duplicate.may_change {
             self.details.folders.note(id, folder);
-            let mut described = self.policy.restrict_albums(&self.ingest, described)?;
+            self.details
+                .to_share
+                .extend(self.policy.shares.then_some(id));
+            let mut described = self.policy.restrict_albums(described);
             self.details
                 .arrangements
                 .note(id, false, &described.album_places);

@@ -24,7 +24,6 @@ use kinfolio_ingest_pipeline::SourceFile;
 use tokio::time::Instant;
 
 use super::Admission;
-use crate::filling_gaps::change_of;
 use crate::sources::{Source, values_fingerprint};
 use crate::versions::{self, EarlierFile, NewFile};
 use crate::{Ingest, contents};
@@ -87,18 +86,6 @@ impl Admission {
             of_sidecars
                 .chain([values])
                 .for_each(|values| remove_file_values(described, values));
-        }
-        // No person has asked for the albums that another program has written, so the gate has to hold them for links.
-        if !described.albums.is_empty() {
-            let albums = Described {
-                albums: std::mem::take(&mut described.albums),
-                ..Described::default()
-            };
-            let change = change_of(
-                &self.ingest,
-                self.policy.restrict_albums(&self.ingest, albums)?,
-            );
-            self.details.followed.note(id, String::new(), change, &[]);
         }
         Ok(())
     }

@@ -59,9 +59,7 @@ impl Admission {
         if !must_hide && !is_known_shot && self.policy.rights.has_labels {
             awaited_lists::hide_if_awaited(&mut file);
         }
-        file.described = self
-            .policy
-            .details_for_record(&ingest, file.described, must_hide)?;
+        file.described = self.policy.details_for_record(file.described, must_hide);
         self.note_undefined(&file.described);
 
         let source = file.source.take();

@@ -3,8 +3,6 @@
 //! The methods of [`Policy`] only answer questions. They queue nothing and write nothing.
 
 use kinfolio_catalog::{ActionId, EditContext, ImportId, LabelKind};
-use kinfolio_core::error::Result;
-use kinfolio_core::gate::Cause;
 use kinfolio_core::reading::photo::GUEST_FOLDER;
 use kinfolio_core::writing::submit::edit_context;
 use kinfolio_formats::Described;
@@ -26,8 +24,8 @@ pub(crate) struct Policy {
     pub(crate) tags: Vec<String>,
     /// Albums for the photo of every file, new or duplicate, in normal form.
     pub(crate) albums: Vec<String>,
-    /// Whether the gate holds a change of an existing photo for a person if a link would show more.
-    pub(crate) holds: bool,
+    /// Whether the photos are published through the links of `albums`. A guest adds photos for the other visitors.
+    pub(crate) shares: bool,
     /// The path at which a phone has put the file in its inbox.
     pub(crate) inbox_path: Option<String>,
 }
@@ -45,7 +43,7 @@ impl Policy {
                 Origin::Guest(guest) => vec![guest.album.clone()],
                 _ => Vec::new(),
             },
-            holds: false,
+            shares: matches!(origin, Origin::Guest(_)),
             inbox_path: None,
         }
     }
@@ -53,15 +51,6 @@ impl Policy {
     /// Whether background work has found the files, so that no person looks at the result.
     pub(super) fn is_automatic(&self) -> bool {
         self.origin == Origin::WatchedFolder
-    }
-
-    /// The cause by which the gate decides whether to apply or to hold the edits.
-    pub(super) fn gate_cause(&self) -> Cause {
-        if self.holds {
-            Cause::Unattended(self.albums.clone())
-        } else {
-            Cause::Delivery(self.albums.clone())
-        }
     }
 
     /// The context for edits that belong to the import. If the import can be undone, they share its id as their action,
@@ -87,35 +76,27 @@ impl Policy {
     /// Returns the details of a new file that may go into its record. `must_hide` hides the photo for every origin.
     pub(super) fn details_for_record(
         &self,
-        ingest: &Ingest,
         mut described: Described,
         must_hide: bool,
-    ) -> Result<Described> {
+    ) -> Described {
         if self.rights.has_labels {
             described.hidden |= must_hide;
-            self.restrict_albums(ingest, described)
+            self.restrict_albums(described)
         } else {
             // The details in a guest's file do not count, but a guest's copy of a hidden photo is hidden too.
-            Ok(Described {
+            Described {
                 hidden: must_hide,
                 ..Described::default()
-            })
+            }
         }
     }
 
-    /// Removes the albums that the origin may not add photos to. An uploader also may not set an album's order, cover
-    /// or folder.
-    pub(super) fn restrict_albums(
-        &self,
-        ingest: &Ingest,
-        mut described: Described,
-    ) -> Result<Described> {
-        let albums = record::merge_labels(LabelKind::Albums, &[], &described.albums);
-        let view = ingest.projection().view();
-        described.albums = self.origin.allowed_albums(&view, albums)?;
+    /// Brings the albums of a file into their normal form. An uploader may not set an album's order, cover or folder.
+    pub(super) fn restrict_albums(&self, mut described: Described) -> Described {
+        described.albums = record::merge_labels(LabelKind::Albums, &[], &described.albums);
         if self.origin.uploader().is_some() {
             described.album_places.clear();
         }
-        Ok(described)
+        described
     }
 }

@@ -13,21 +13,17 @@
 //! records that this import or upload has brought a photo that the library had already, so that undoing the first
 //! import spares the photo.
 
-use std::collections::BTreeMap;
-
 use bytes::Bytes;
 use kinfolio_catalog::FileHash;
 use kinfolio_core::error::Result;
-use kinfolio_core::gate::{Cause, Kind};
-use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send_for};
+use kinfolio_core::writing::publishing::share_photos;
+use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
 use tokio::time::Instant;
 
 use super::Admission;
 use crate::arrangements::Arrangements;
 use crate::filling_gaps::{MetadataMerger, split_into_groups};
 use crate::folders::Folders;
-use crate::messages;
-use crate::remark::Remark;
 use crate::shared_labels::missing_labels;
 
 /// The most files in place that wait to be saved. Only duplicates reach this, because a batch of new photos is smaller.
@@ -41,19 +37,18 @@ const SOURCES_MAX: usize = 4096;
 pub(super) struct UnwrittenDetails {
     /// The details that duplicates bring, and those that do not fit into the record of a new file.
     pub(super) merger: MetadataMerger,
-    /// The albums that other programs have written into known files. No person has asked for those, so they are always
-    /// sent with [`Cause::Unattended`].
-    pub(super) followed: MetadataMerger,
     pub(super) arrangements: Arrangements,
     pub(super) folders: Folders,
     /// The existing photos that this import or upload has brought too. See [`crate::delivered`].
     pub(super) delivered: Vec<FileHash>,
+    /// The existing photos that the import puts into albums whose links are to show them.
+    pub(super) to_share: Vec<FileHash>,
 }
 
 impl UnwrittenDetails {
     /// Whether so many photos wait that their details are written before the import ends.
     fn is_due(&self) -> bool {
-        self.merger.is_due() || self.followed.is_due() || self.delivered.len() >= PHOTOS_PER_PAYLOAD
+        self.merger.is_due() || self.delivered.len() >= PHOTOS_PER_PAYLOAD
     }
 }
 
@@ -107,6 +102,11 @@ impl Admission {
         std::mem::take(&mut self.details.arrangements)
             .write(&self.ingest)
             .await?;
+        if self.policy.shares {
+            let mut files = std::mem::take(&mut self.details.to_share);
+            files.extend(&self.written.added);
+            share_photos(&self.ingest, self.policy.albums.clone(), files).await?;
+        }
         if let Some(note) = note {
             self.send(vec![note]).await?;
         }
@@ -152,16 +152,13 @@ impl Admission {
             std::mem::take(&mut self.details.delivered),
         )
         .await?;
-        let followed = std::mem::take(&mut self.details.followed);
-        self.write_details(followed, &Cause::Unattended(self.policy.albums.clone()))
-            .await?;
         let merger = std::mem::take(&mut self.details.merger);
-        self.write_details(merger, &self.policy.gate_cause()).await
+        self.write_details(merger).await
     }
 
     /// Sends all details in `merger`. Each pass takes one entry for each photo, so that a contradicting entry is
     /// compared with the result of the pass before.
-    async fn write_details(&mut self, mut merger: MetadataMerger, cause: &Cause) -> Result<()> {
+    async fn write_details(&mut self, mut merger: MetadataMerger) -> Result<()> {
         while !merger.is_empty() {
             let waiting = merger.take();
             let context = self.policy.import_context();
@@ -170,7 +167,7 @@ impl Admission {
                 .read(move |view| waiting.edits(view, context))
                 .await?;
             for edits in split_into_groups(merged.edits) {
-                self.send_for(cause, edits).await?;
+                self.send(edits).await?;
             }
             self.written.completed += merged.completed;
             self.written.differing.extend(merged.differing);
@@ -179,32 +176,7 @@ impl Admission {
     }
 
     async fn send(&mut self, edits: Vec<Bytes>) -> Result<()> {
-        self.send_for(&self.policy.gate_cause(), edits).await
-    }
-
-    /// Sends edits through the gate. Each photo of which the gate has held a change is added to the receipt, which is
-    /// the report of the import.
-    async fn send_for(&mut self, cause: &Cause, edits: Vec<Bytes>) -> Result<()> {
-        let (sent, held) = send_for(&self.ingest, cause, edits).await?;
-        self.written.last = Some(sent);
-        let view = self.ingest.projection().view();
-        for (id, kind) in
-            BTreeMap::from_iter(held.iter().map(|exposure| (exposure.photo, exposure.kind)))
-        {
-            let Some(photo) = view.photo(&id)? else {
-                continue;
-            };
-            let message = if kind == Kind::Returns && photo.hidden {
-                messages::RETURNS_HIDDEN
-            } else {
-                messages::HELD
-            };
-            self.written.differing.push(Remark {
-                photo: id,
-                path: photo.name,
-                messages: vec![message.into()],
-            });
-        }
+        self.written.last = Some(send(&self.ingest, edits).await?);
         Ok(())
     }
 }

@@ -99,7 +99,7 @@ impl UploadedArchives {
     ///
     /// # Errors
     /// No archive was received.
-    pub fn start(self, ingest: &Ingest, origin: Origin, holds: bool) -> Result<Job> {
+    pub fn start(self, ingest: &Ingest, origin: Origin) -> Result<Job> {
         if self.paths.is_empty() {
             return Err(IngestError::NothingToImport.into());
         }
@@ -112,7 +112,7 @@ impl UploadedArchives {
             unpack: true,
             uploaded_to: Some(self.folder.clone()),
             in_place: false,
-            holds,
+            shares: false,
             snapshot: SourceSnapshot::default(),
             origin,
         };

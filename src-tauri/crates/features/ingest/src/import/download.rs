@@ -48,7 +48,7 @@ impl Download {
             unpack: false,
             uploaded_to: None,
             in_place: false,
-            holds: false,
+            shares: false,
             snapshot,
             origin: Origin::Person,
         };

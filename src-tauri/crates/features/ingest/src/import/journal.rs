@@ -28,7 +28,7 @@ pub(super) struct Plan {
     /// The temporary folder that has the import's files, if they were uploaded.
     pub(super) uploaded_to: Option<PathBuf>,
     pub(super) in_place: bool,
-    pub(super) holds: bool,
+    pub(super) shares: bool,
     /// What was found at the paths at the start.
     pub(super) snapshot: SourceSnapshot,
     /// Who brings the files. This is not saved, because only a person's import of paths has a journal.
@@ -76,7 +76,8 @@ struct StoredPlan {
     download: bool,
     unpack: bool,
     in_place: bool,
-    holds: bool,
+    #[serde(default)]
+    shares: bool,
     seen: StoredSnapshot,
 }
 
@@ -94,7 +95,7 @@ pub(super) fn write(folder: &Path, plan: &Plan) -> Result<()> {
         download: plan.download,
         unpack: plan.unpack,
         in_place: plan.in_place,
-        holds: plan.holds,
+        shares: plan.shares,
         seen: plan.snapshot.to_stored(),
     };
     StateFile::json(file(folder, plan.id)).write(&stored)
@@ -152,7 +153,7 @@ fn read(path: &Path) -> Option<Plan> {
         unpack: stored.unpack,
         uploaded_to: None,
         in_place: stored.in_place,
-        holds: stored.holds,
+        shares: stored.shares,
         snapshot: stored.seen.into(),
         origin: Origin::Person,
     })
@@ -184,7 +185,7 @@ mod tests {
             unpack: id == 1,
             uploaded_to: None,
             in_place: id == 2,
-            holds: id == 2,
+            shares: id == 2,
             snapshot: seen.clone(),
             origin: Origin::Person,
         };

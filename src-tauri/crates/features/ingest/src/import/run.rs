@@ -57,7 +57,7 @@ pub(super) async fn run(
     let mut admission = Admission::new(&ingest, plan.id, &plan.origin);
     admission.policy.tags.clone_from(&plan.tags);
     admission.policy.albums.clone_from(&plan.albums);
-    admission.policy.holds = plan.holds;
+    admission.policy.shares = plan.shares;
     let mut import = Import {
         ingest: &ingest,
         plan: &plan,

@@ -23,7 +23,7 @@ pub(crate) struct AlikeArgs {
     /// The other photos, which are moved to the trash
     #[arg(value_name = "ID", requires = "keep")]
     pub(crate) others: Vec<FileHash>,
-    /// Do not ask for confirmation if a link will show the kept photo
+    /// Do not ask for confirmation
     #[arg(long, requires = "keep")]
     pub(crate) yes: bool,
 }
@@ -36,8 +36,9 @@ pub(crate) async fn run(api: &Api, args: &AlikeArgs, output: &Output) -> Result<
             others,
             group: None,
         };
-        let route = (hyper::Method::POST, "/api/v1/alike/keep");
-        let done = crate::sharing::send(api, route, &body, output, args.yes).await?;
+        let done: kinfolio_api_types::change::EditsDone = api
+            .with_progress(api.post("/api/v1/alike/keep", &body))
+            .await?;
         return output.print(&done, |done| {
             let others = counted(done.photos.saturating_sub(1), "other", "others");
             let fate = if done.stayed.is_empty() {

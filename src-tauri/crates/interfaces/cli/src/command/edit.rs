@@ -65,7 +65,7 @@ pub(crate) struct EditArgs {
     /// Set the position in degrees, for example 48.8583,2.2945
     #[arg(long, value_name = "LAT,LON", allow_hyphen_values = true, value_parser = position)]
     pub(crate) position: Option<[f64; 2]>,
-    /// Do not ask for confirmation if search words select several photos, or if a link will show more photos
+    /// Do not ask for confirmation if search words select several photos, and share photos that are put into a shared album
     #[arg(long)]
     pub(crate) yes: bool,
 }
@@ -189,12 +189,7 @@ async fn apply(api: &Api, args: &EditArgs, output: &Output) -> Result<EditsDone>
         change,
     };
     let query = body.query.clone().unwrap_or_default();
-    let route = (hyper::Method::POST, "/api/v1/edits");
-    let done = if args.yes || output.asks(false) {
-        sharing::send(api, route, &body, output, args.yes).await
-    } else {
-        sharing::send_warned(api, route, &body, output).await
-    };
+    let done = sharing::edit(api, &body, output, args.yes).await;
     done.map_err(|failure| with_query(failure, &query))
 }
 

@@ -1,13 +1,15 @@
-//! `kinfolio held`: lists the changes that wait for a person, and applies or discards them.
+//! `kinfolio held`: lists the changes that wait for a person, and shares them or leaves them out.
 
 use std::collections::BTreeSet;
 
 use clap::{Args, Subcommand};
-use kinfolio_api_types::held::{HeldAnswer, HeldAnswered, HeldBody, HeldChanges, HeldWhat};
+use kinfolio_api_types::held::{
+    HeldAnswer, HeldAnswered, HeldBody, HeldChanges, HeldWhat, HeldWhy,
+};
 use kinfolio_library::catalog::HeldId;
 
 use super::history::{changed, relabelled};
-use crate::api::Api;
+use crate::api::{Api, encoded};
 use crate::failure::{Failure, Result};
 use crate::output::{Output, counted, push_line, safe};
 
@@ -21,9 +23,9 @@ pub(crate) struct HeldArgs {
 
 #[derive(Debug, Subcommand)]
 enum HeldCommand {
-    /// Apply changes, although links then show more
+    /// Share changes with the visitors of links, or apply those of another branch
     Apply(Chosen),
-    /// Discard changes; no file is changed or deleted
+    /// Leave changes out of links, or discard those of another branch; no file is changed or deleted
     Discard(Chosen),
 }
 
@@ -36,6 +38,9 @@ struct Chosen {
     /// All changes that wait
     #[arg(long)]
     all: bool,
+    /// All changes of this album that are not shared yet
+    #[arg(long, value_name = "NAME")]
+    album: Option<String>,
 }
 
 pub(crate) async fn run(api: &Api, args: &HeldArgs, output: &Output) -> Result<()> {
@@ -46,6 +51,10 @@ pub(crate) async fn run(api: &Api, args: &HeldArgs, output: &Output) -> Result<(
     };
     let ids = if chosen.all {
         api.get::<HeldChanges>(PATH).await?.ids
+    } else if let Some(album) = &chosen.album {
+        api.get::<HeldChanges>(&format!("{PATH}?album={}", encoded(album)))
+            .await?
+            .ids
     } else {
         chosen.ids.clone()
     };
@@ -71,9 +80,14 @@ fn describe(all: &HeldChanges) -> String {
         if !held.albums.is_empty() {
             push_line!(
                 text,
-                "{:18}the link to “{}” would show more",
+                "{:18}not shared yet through the link to “{}”{}",
                 "",
-                safe(&held.albums.join("”, “"))
+                safe(&held.albums.join("”, “")),
+                match held.why {
+                    Some(HeldWhy::Withdrawn) => ", because the photo was taken off it",
+                    Some(HeldWhy::VersionAway) => ", whose version of the photo is out of reach",
+                    _ => "",
+                }
             );
         }
         if held.unhides {
@@ -96,7 +110,9 @@ fn what(held: &HeldBody) -> String {
     let change = change.unwrap_or_default();
     let what = match held.what {
         HeldWhat::Changed => change,
-        HeldWhat::Shown => format!("hidden until you apply this: {change}"),
+        HeldWhat::FileChanged if change.is_empty() => {
+            "another program has changed the file".to_owned()
+        }
         HeldWhat::FileChanged => format!("another program has changed the file: {change}"),
         HeldWhat::Moved => "in another folder".to_owned(),
         HeldWhat::Label => relabelled(held.label.as_ref()),

@@ -15,7 +15,7 @@ use serde::Serialize;
 use crate::api::Api;
 use crate::failure::{Failure, PARTLY_DONE, Result};
 use crate::file_list::FileList;
-use crate::job::watched;
+use crate::job::{Job, follow};
 use crate::output::{Output, bytes, counted, grouped, print_error, push_line, safe};
 use clap::Args;
 
@@ -45,6 +45,9 @@ pub(crate) struct ImportArgs {
     /// With --in-place: also import the files that appear in these folders later, until --unwatch
     #[arg(long, requires = "in_place")]
     pub(crate) follow: bool,
+    /// With --album: share the photos without asking if the album has a link
+    #[arg(long)]
+    pub(crate) yes: bool,
     /// Cancel imports that wait for a removed card, disk or folder; photos already added stay
     #[arg(long, conflicts_with = "paths")]
     pub(crate) give_up: bool,
@@ -123,11 +126,17 @@ pub(crate) async fn run(root: &Path, args: &ImportArgs, output: &Output) -> Resu
     };
     let api = Api::open(root).await?;
     let ended = async {
-        crate::sharing::before_import(&api, &body.albums, output).await?;
+        let share = crate::sharing::before_import(&api, &body.albums, output, args.yes).await?;
         if !output.is_json() && !body.paths.is_empty() {
             print_room(&api, &body).await;
         }
-        let job = watched::<ImportJob>(&api, &body, output).await?;
+        let job = follow::<ImportJob>(
+            &api,
+            api.post(&format!("{}{share}", ImportJob::PATH), &body)
+                .await?,
+            output,
+        )
+        .await?;
         if args.follow && job.state != ImportState::Cancelled {
             super::watch::follow(&api, &paths, args).await?;
         }

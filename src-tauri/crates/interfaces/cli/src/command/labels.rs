@@ -12,7 +12,6 @@ use kinfolio_library::labels::is_same_name;
 use crate::api::{Api, encoded};
 use crate::failure::Result;
 use crate::output::{Output, PASSED_ON, counted, grouped, print_error, push_line, safe};
-use crate::sharing;
 
 #[derive(Debug, Default, Args)]
 pub(crate) struct LabelsArgs {
@@ -36,7 +35,7 @@ pub(crate) enum LabelsCommand {
         /// Its new name
         #[arg(value_name = "TO")]
         to: String,
-        /// Do not ask for confirmation if the two are merged, or if a link will show more photos
+        /// Do not ask for confirmation if the two are merged
         #[arg(long)]
         yes: bool,
     },
@@ -84,13 +83,15 @@ pub(crate) async fn run(
                 ask(api, route, from, Some(to), output).await?;
             }
             let body = LabelChange { name: to.clone() };
-            sharing::send(api, (hyper::Method::PATCH, &one(from)), &body, output, *yes).await?
+            api.with_progress(api.send(hyper::Method::PATCH, &one(from), &body))
+                .await?
         }
         Some(LabelsCommand::Remove { name, yes }) => {
             if !yes {
                 ask(api, route, name, None, output).await?;
             }
-            sharing::send(api, (hyper::Method::DELETE, &one(name)), &(), output, *yes).await?
+            api.with_progress(api.send(hyper::Method::DELETE, &one(name), &()))
+                .await?
         }
     };
     output.print(&done, describe)

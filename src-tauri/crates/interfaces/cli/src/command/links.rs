@@ -132,6 +132,7 @@ pub(crate) async fn run(api: &Api, args: &LinksArgs, output: &Output) -> Result<
 /// Puts an album into the cloud, and waits for the address.
 async fn upload(api: &Api, album: &str) -> Result<LinkUpload> {
     let body = NewCloudLink {
+        size: None,
         album: Some(album.to_owned()),
         ids: None,
         query: None,

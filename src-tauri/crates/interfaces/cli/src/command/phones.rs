@@ -82,12 +82,12 @@ pub(crate) async fn run(api: &Api, args: &PhonesArgs, output: &Output) -> Result
             let phone = phones.find(|phone| phone.name == *name);
             if phone.is_some_and(|phone| phone.cloud_links > 0) {
                 print_error(
-                    "warning: it may have made a link in the cloud, which still works: see `kinfolio links`",
+                    "kinfolio: its links in the cloud end when their files are deleted: see `kinfolio links`",
                 );
             }
             for album in phone.iter().flat_map(|phone| &phone.linked_albums) {
                 print_error(&format!(
-                    "warning: it may have made a link to the album {}, which still works: see `kinfolio links`",
+                    "kinfolio: its link to the album {} has ended",
                     safe(album)
                 ));
             }

@@ -43,7 +43,7 @@ pub(crate) struct TidyArgs {
     /// Let the trip end on this day
     #[arg(long, value_name = "DAY", requires = "accept", value_parser = day_named)]
     last_day: Option<TripDay>,
-    /// Do not ask for confirmation if a link will show more photos
+    /// Do not ask for confirmation
     #[arg(long, requires = "answer")]
     yes: bool,
 }
@@ -87,14 +87,8 @@ pub(crate) async fn run(api: &Api, args: &TidyArgs, output: &Output) -> Result<(
         first_day: args.first_day,
         last_day: args.last_day,
     };
-    let done = crate::sharing::send(
-        api,
-        (hyper::Method::POST, "/api/v1/tidy"),
-        &body,
-        output,
-        args.yes,
-    )
-    .await?;
+    let done: kinfolio_api_types::change::EditsDone =
+        api.with_progress(api.post("/api/v1/tidy", &body)).await?;
     output.print(&done, |done| {
         let mut text = match done.photos {
             0 => "Nothing was changed.\n".to_owned(),

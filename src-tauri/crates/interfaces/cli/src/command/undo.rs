@@ -29,8 +29,7 @@ async fn undo(api: &Api, args: &UndoArgs, output: &Output) -> Result<UndoDone> {
         print_error(&format!("kinfolio: {}", gone(&foreseen)));
         output.confirm("Undo it now?", args.yes).await?;
     }
-    let route = (hyper::Method::POST, "/api/v1/undo");
-    crate::sharing::send_unasked(api, route, &(), output, args.yes).await
+    api.with_progress(api.post("/api/v1/undo", &())).await
 }
 
 /// Warns about originals that nobody can open after the undo.

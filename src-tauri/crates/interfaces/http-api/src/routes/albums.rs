@@ -15,7 +15,6 @@ use kinfolio_library::{Library, albums, edit};
 use tokio::time::Instant;
 
 use super::search::{LIMIT_DEFAULT, bounded};
-use super::sharing::ShareParams;
 use crate::extract::{self, Query, Segment};
 
 /// Lists the household's albums, with counts and settings
@@ -82,16 +81,15 @@ pub(crate) async fn album_photos(
     patch,
     path = "/api/v1/albums/{name}/settings",
     tag = "organise",
-    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`"), ShareParams),
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
     responses((status = 200, body = Defined))
 ))]
 pub(crate) async fn change_album(
-    Query(share): Query<ShareParams>,
     State(library): State<Library>,
     Segment(name): Segment<String>,
     extract::Json(body): extract::Json<AlbumChange>,
 ) -> Result<Json<Defined>, Problem> {
-    let state = edit::album(&library, &name, body.into(), share.or_unsaid()).await?;
+    let state = edit::album(&library, &name, body.into()).await?;
     Ok(Json(state.into()))
 }
 

@@ -9,7 +9,6 @@ use kinfolio_library::Library;
 use kinfolio_library::alike::{self, GROUPS_MAX};
 
 use super::search::bounded;
-use super::sharing::ShareParams;
 use crate::extract::{self, Query};
 
 /// Default number of groups per page.
@@ -50,24 +49,15 @@ pub(crate) async fn groups(
 #[cfg_attr(test, utoipa::path(
     post,
     path = "/api/v1/alike/keep",
-    params(ShareParams),
     tag = "organise",
     responses((status = 200, body = EditsDone))
 ))]
 pub(crate) async fn keep_best(
     State(library): State<Library>,
-    Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<KeepBody>,
 ) -> Result<Json<EditsDone>, Problem> {
     let of_whole_photos = body.group != Some(false);
-    let (done, stayed) = alike::keep(
-        &library,
-        body.keep,
-        body.others,
-        of_whole_photos,
-        share.or_ask(),
-    )
-    .await?;
+    let (done, stayed) = alike::keep(&library, body.keep, body.others, of_whole_photos).await?;
     Ok(Json(EditsDone {
         stayed,
         ..done.into()

@@ -11,8 +11,6 @@ use kinfolio_library::Library;
 use kinfolio_library::import::UploadedArchives;
 
 use super::files::form::{self, FormFiles};
-use super::sharing::HoldParams;
-use crate::extract::Query;
 
 /// Imports the photos in ZIP files
 ///
@@ -22,14 +20,12 @@ use crate::extract::Query;
     post,
     path = "/api/v1/archives",
     tag = "import",
-    params(HoldParams),
     request_body(content = form::UploadForm, content_type = "multipart/form-data"),
     responses((status = 202, description = "Begun", body = ImportJob))
 ))]
 pub(crate) async fn import_archives(
     State(library): State<Library>,
     Extension(caller): Extension<Caller>,
-    Query(HoldParams { hold }): Query<HoldParams>,
     headers: HeaderMap,
     body: Body,
 ) -> Result<(StatusCode, Json<ImportJob>), Problem> {
@@ -47,6 +43,6 @@ pub(crate) async fn import_archives(
     }
     Ok((
         StatusCode::ACCEPTED,
-        Json(ImportJob::new(&archives.start(ingest, origin, hold)?)),
+        Json(ImportJob::new(&archives.start(ingest, origin)?)),
     ))
 }

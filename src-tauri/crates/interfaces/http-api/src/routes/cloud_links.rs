@@ -58,7 +58,11 @@ pub(crate) async fn estimate_cloud_link(
     extract::Json(body): extract::Json<NewCloudLink>,
 ) -> Result<Json<LinkEstimate>, Problem> {
     let chosen = chosen(body.album, body.ids, body.query, body.except)?;
-    Ok(Json(cloud_links::estimate(&library, chosen).await?.into()))
+    Ok(Json(
+        cloud_links::estimate(&library, chosen, body.size.map(Into::into))
+            .await?
+            .into(),
+    ))
 }
 
 /// Creates a link for a week in the cloud
@@ -85,7 +89,14 @@ pub(crate) async fn create_cloud_link(
         )
     };
     let page = (app.cloud_page)().ok_or_else(no_page)?;
-    let upload = cloud_links::start(&library, chosen, grant(&caller)?, page).await;
+    let upload = cloud_links::start(
+        &library,
+        chosen,
+        body.size.map(Into::into),
+        grant(&caller)?,
+        page,
+    )
+    .await;
     Ok((StatusCode::ACCEPTED, Json(upload.map_err(unusable)?.into())))
 }
 

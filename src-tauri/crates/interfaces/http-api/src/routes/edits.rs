@@ -37,7 +37,7 @@ pub(crate) async fn apply(
     if change.hidden == Some(true) {
         copies = alike::copies::of(&library, selection.clone()).await?;
     }
-    let done = edit::apply(&library, selection, change, share.or_unsaid()).await?;
+    let done = edit::apply(&library, selection, change, share.into()).await?;
     let shown = move |view: &View| Ok(view.clone().without_hidden().shown_among(copies)?);
     let shown_copies = library.core().read(shown).await?;
     let unchanged =
@@ -67,7 +67,7 @@ pub(crate) async fn shift(
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query.clone(), body.except, body.group)?;
     let ms = i64::from(body.seconds) * 1000;
-    let done = kinfolio_library::shift::apply(&library, selection, ms, share.or_unsaid()).await?;
+    let done = kinfolio_library::shift::apply(&library, selection, ms, share.into()).await?;
     Ok(Json(answer(&library, done, body.query).await?))
 }
 

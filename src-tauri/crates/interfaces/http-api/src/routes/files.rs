@@ -57,9 +57,9 @@ pub(crate) struct UploadParams {
     /// together.
     #[cfg_attr(test, param(value_type = Option<String>))]
     import: Option<ImportId>,
-    /// With `true`, what the file says about a photo that the library has waits in `/api/v1/held-changes` if a link
-    /// would show more.
+    /// It has no effect, because an upload never changes what a link shows.
     #[serde(default)]
+    #[expect(dead_code, reason = "unknown parameters are refused")]
     hold: bool,
 }
 
@@ -168,7 +168,6 @@ pub(crate) async fn upload(
         modified: params.modified.map(Into::into),
         zone: params.zone,
         import: params.import,
-        holds: params.hold,
         ..Upload::new(origin(&library, &caller)?, &params.name.unwrap_or_default())
     };
     let stored = match boundary {

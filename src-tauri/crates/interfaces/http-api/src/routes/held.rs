@@ -13,7 +13,7 @@ use crate::extract::{self, Query};
 const LIMIT_DEFAULT: u32 = 50;
 const LIMIT_MAX: u32 = 1_000;
 
-/// How many changes are described.
+/// Which changes are listed, and how many are described.
 #[derive(Debug, Deserialize)]
 #[cfg_attr(test, derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
@@ -21,12 +21,14 @@ const LIMIT_MAX: u32 = 1_000;
 pub(crate) struct HeldParams {
     /// From 1 to 1,000. The default is 50.
     limit: Option<u32>,
+    /// Only the changes of this album that are not shared yet.
+    album: Option<String>,
 }
 
 /// Lists the changes that wait for a person
 ///
-/// A change is held if nobody could be asked, and a link would show more with it or it would show a hidden photo. One
-/// that waits only for links is applied when they end.
+/// These are the differences between shared albums and what their links have published, and the edits of other
+/// branches that would show a hidden photo.
 #[cfg_attr(test, utoipa::path(
     get,
     path = "/api/v1/held-changes",
@@ -39,10 +41,12 @@ pub(crate) async fn list_held(
     Query(params): Query<HeldParams>,
 ) -> Result<Json<HeldChanges>, Problem> {
     let limit = bounded(params.limit, LIMIT_DEFAULT, LIMIT_MAX)?;
-    Ok(Json(held::list(&library, limit).await?.into()))
+    Ok(Json(
+        held::list(&library, params.album, limit).await?.into(),
+    ))
 }
 
-/// Applies or discards changes that wait
+/// Shares changes that wait, or leaves them out
 ///
 /// Ids of changes that wait no longer are skipped. Undo does not revert an answer.
 #[cfg_attr(test, utoipa::path(

@@ -13,9 +13,10 @@ use kinfolio_library::catalog::ImportId;
 use kinfolio_library::import::{self, Request, path_text};
 use kinfolio_library::{Library, LibraryEntry};
 
-use super::sharing::HoldParams;
+use super::sharing::ShareParams;
 use crate::App;
 use crate::extract::{self, Query, Segment};
+use kinfolio_library::edit::Share;
 
 /// Lists all imports since the node started, and those that wait for a node
 #[cfg_attr(test, utoipa::path(
@@ -43,7 +44,7 @@ pub(crate) async fn list(
 #[cfg_attr(test, utoipa::path(
     post,
     path = "/api/v1/imports",
-    params(HoldParams),
+    params(ShareParams),
     tag = "import",
     responses(
         (status = 202, description = "Begun", body = ImportJob),
@@ -51,7 +52,7 @@ pub(crate) async fn list(
 ))]
 pub(crate) async fn start(
     State(app): State<App>,
-    Query(HoldParams { hold }): Query<HoldParams>,
+    Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<ImportBody>,
 ) -> Result<(StatusCode, Json<ImportJob>), Problem> {
     local_only(&app)?;
@@ -82,7 +83,7 @@ pub(crate) async fn start(
             download: body.download,
             unpack: body.unpack.unwrap_or(true),
             in_place: body.in_place,
-            holds: hold,
+            shares: Share::from(share) == Share::Yes,
             tags: body.tags,
             albums: body.albums,
         },

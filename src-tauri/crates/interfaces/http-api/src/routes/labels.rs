@@ -10,7 +10,6 @@ use kinfolio_library::Library;
 use kinfolio_library::catalog::LabelKind;
 use kinfolio_library::labels;
 
-use super::sharing::ShareParams;
 use crate::extract::{self, Query};
 
 /// Lists the household's tags, with counts
@@ -52,16 +51,15 @@ pub(crate) async fn make_tags(
     patch,
     path = "/api/v1/tags/{name}",
     tag = "organise",
-    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`"), ShareParams),
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
     responses((status = 200, body = EditsDone))
 ))]
 pub(crate) async fn rename_tags(
     State(library): State<Library>,
     Path(name): Path<String>,
-    Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<LabelChange>,
 ) -> Result<Json<EditsDone>, Problem> {
-    renamed(&library, LabelKind::Tags, &name, Some(&body.name), share).await
+    renamed(&library, LabelKind::Tags, &name, Some(&body.name)).await
 }
 
 /// Removes a tag and the tags nested in it from all photos; the photos stay
@@ -69,15 +67,14 @@ pub(crate) async fn rename_tags(
     delete,
     path = "/api/v1/tags/{name}",
     tag = "organise",
-    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`"), ShareParams),
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
     responses((status = 200, body = EditsDone))
 ))]
 pub(crate) async fn remove_tags(
     State(library): State<Library>,
     Path(name): Path<String>,
-    Query(share): Query<ShareParams>,
 ) -> Result<Json<EditsDone>, Problem> {
-    renamed(&library, LabelKind::Tags, &name, None, share).await
+    renamed(&library, LabelKind::Tags, &name, None).await
 }
 
 /// Creates an album without photos
@@ -103,16 +100,15 @@ pub(crate) async fn make_albums(
     patch,
     path = "/api/v1/albums/{name}",
     tag = "organise",
-    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`"), ShareParams),
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
     responses((status = 200, body = EditsDone))
 ))]
 pub(crate) async fn rename_albums(
     State(library): State<Library>,
     Path(name): Path<String>,
-    Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<LabelChange>,
 ) -> Result<Json<EditsDone>, Problem> {
-    renamed(&library, LabelKind::Albums, &name, Some(&body.name), share).await
+    renamed(&library, LabelKind::Albums, &name, Some(&body.name)).await
 }
 
 /// Removes an album from all photos; the photos stay
@@ -120,15 +116,14 @@ pub(crate) async fn rename_albums(
     delete,
     path = "/api/v1/albums/{name}",
     tag = "organise",
-    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`"), ShareParams),
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
     responses((status = 200, body = EditsDone))
 ))]
 pub(crate) async fn remove_albums(
     State(library): State<Library>,
     Path(name): Path<String>,
-    Query(share): Query<ShareParams>,
 ) -> Result<Json<EditsDone>, Problem> {
-    renamed(&library, LabelKind::Albums, &name, None, share).await
+    renamed(&library, LabelKind::Albums, &name, None).await
 }
 
 /// Lists the household's people, with counts
@@ -170,16 +165,15 @@ pub(crate) async fn make_people(
     patch,
     path = "/api/v1/people/{name}",
     tag = "organise",
-    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`"), ShareParams),
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
     responses((status = 200, body = EditsDone))
 ))]
 pub(crate) async fn rename_people(
     State(library): State<Library>,
     Path(name): Path<String>,
-    Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<LabelChange>,
 ) -> Result<Json<EditsDone>, Problem> {
-    renamed(&library, LabelKind::People, &name, Some(&body.name), share).await
+    renamed(&library, LabelKind::People, &name, Some(&body.name)).await
 }
 
 /// Removes a person from all photos; the photos stay
@@ -187,15 +181,14 @@ pub(crate) async fn rename_people(
     delete,
     path = "/api/v1/people/{name}",
     tag = "organise",
-    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`"), ShareParams),
+    params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
     responses((status = 200, body = EditsDone))
 ))]
 pub(crate) async fn remove_people(
     State(library): State<Library>,
     Path(name): Path<String>,
-    Query(share): Query<ShareParams>,
 ) -> Result<Json<EditsDone>, Problem> {
-    renamed(&library, LabelKind::People, &name, None, share).await
+    renamed(&library, LabelKind::People, &name, None).await
 }
 
 /// Without a new name, the label is removed.
@@ -204,9 +197,8 @@ async fn renamed(
     list: LabelKind,
     from: &str,
     to: Option<&str>,
-    share: ShareParams,
 ) -> Result<Json<EditsDone>, Problem> {
-    let done = labels::rename(library, list, from, to, share.or_ask()).await?;
+    let done = labels::rename(library, list, from, to).await?;
     Ok(Json(done.into()))
 }
 

@@ -5,13 +5,14 @@ use axum::http::StatusCode;
 use axum::{Extension, Json};
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::labels::Defined;
-use kinfolio_api_types::links::{LinkCreated, Links, NewLinkBody};
+use kinfolio_api_types::links::{LinkCreated, Links, NewLinkBody, PhotoSharing};
 use kinfolio_http_access::Caller;
-use kinfolio_library::catalog::Span;
+use kinfolio_library::catalog::{FileHash, Span};
 use kinfolio_library::links::{self, LinkId, NewLink};
 use kinfolio_library::{Library, cloud_links, household};
 
 use super::cloud_links::overview;
+use super::session::grant;
 use crate::extract::{self, Segment};
 
 /// Lists the links to albums, and those in the cloud
@@ -34,7 +35,8 @@ pub(crate) async fn list_links(
 
 /// Creates a link to an album
 ///
-/// Every device of the household accepts it. Its address begins with the household's `public_address`.
+/// It publishes the album as it is, and ends with the caller's token. Every device of the household accepts it. Its
+/// address begins with the household's `public_address`.
 #[cfg_attr(test, utoipa::path(
     post,
     path = "/api/v1/links",
@@ -43,6 +45,7 @@ pub(crate) async fn list_links(
 ))]
 pub(crate) async fn create_link(
     State(library): State<Library>,
+    Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<NewLinkBody>,
 ) -> Result<(StatusCode, Json<LinkCreated>), Problem> {
     let lifetime = body.expires.parse::<Span>();
@@ -54,7 +57,7 @@ pub(crate) async fn create_link(
         uploads: body.uploads,
         originals: body.originals,
     };
-    let (url, listed, state) = links::create(&library, new).await?;
+    let (url, listed, state) = links::create(&library, new, grant(&caller)?).await?;
     Ok((
         StatusCode::CREATED,
         Json(LinkCreated {
@@ -63,6 +66,22 @@ pub(crate) async fn create_link(
             state: state.into(),
         }),
     ))
+}
+
+/// Lists the albums whose links show a photo
+#[cfg_attr(test, utoipa::path(
+    get,
+    path = "/api/v1/photos/{id}/sharing",
+    tag = "share",
+    params(("id" = String, Path, description = "The photo's id")),
+    responses((status = 200, body = PhotoSharing))
+))]
+pub(crate) async fn photo_sharing(
+    State(library): State<Library>,
+    Segment(id): Segment<FileHash>,
+) -> Result<Json<PhotoSharing>, Problem> {
+    let albums = links::albums_showing(&library, id).await?;
+    Ok(Json(PhotoSharing { albums }))
 }
 
 /// Revokes a link

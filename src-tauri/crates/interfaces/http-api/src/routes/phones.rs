@@ -49,31 +49,6 @@ fn addresses(library: &Library) -> Vec<PhoneAddress> {
     by_name.into_iter().chain(of_devices).collect()
 }
 
-/// A link does not record which token has made it, so each one that is newer than the phone counts.
-fn may_have_made(phone: &tokens::Listed, created_ms: i64) -> bool {
-    phone.token.scope.allows(Scope::Edit) && created_ms >= phone.token.created_ms
-}
-
-fn count_cloud_links(phone: &tokens::Listed, links: &[cloud_links::Listed]) -> usize {
-    let may_be_its = |listed: &&cloud_links::Listed| {
-        may_have_made(phone, listed.link.contents.created_ms) && !listed.has_ended
-    };
-    links.iter().filter(may_be_its).count()
-}
-
-fn linked_albums(phone: &tokens::Listed, links: &[links::Listed]) -> Vec<String> {
-    let may_be_its = |listed: &&links::Listed| {
-        may_have_made(phone, listed.link.created_ms) && !listed.is_expired()
-    };
-    let mut albums: Vec<_> = links
-        .iter()
-        .filter(may_be_its)
-        .map(|listed| listed.album.clone())
-        .collect();
-    albums.dedup();
-    albums
-}
-
 /// Lists the household's phones
 #[cfg_attr(test, utoipa::path(
     get,
@@ -84,13 +59,24 @@ fn linked_albums(phone: &tokens::Listed, links: &[links::Listed]) -> Vec<String>
 pub(crate) async fn list_phones(State(library): State<Library>) -> Result<Json<Phones>, Problem> {
     let links = links::list(&library)?;
     let in_cloud = cloud_links::list(&library).await?;
-    let body = |phone: phones::Phone| PhoneBody {
-        cloud_links: count_cloud_links(&phone.listed, &in_cloud),
-        linked_albums: linked_albums(&phone.listed, &links),
-        family: phone.listed.token.scope == Scope::Family,
-        name: phone.listed.token.name,
-        uploaded_at: phone.uploaded_ms.map(moment),
-        state: phone.listed.state.into(),
+    let body = |phone: phones::Phone| {
+        let own = links::made_by(&library, &phone.listed.hash)?;
+        let open = links
+            .iter()
+            .filter(|listed| own.contains(&listed.id()) && !listed.is_expired());
+        let mut linked_albums = Vec::from_iter(open.map(|listed| listed.album.clone()));
+        linked_albums.dedup();
+        let is_own = |listed: &&cloud_links::Listed| {
+            own.contains(&links::LinkId(listed.link.id)) && !listed.has_ended
+        };
+        Ok::<_, Problem>(PhoneBody {
+            cloud_links: in_cloud.iter().filter(is_own).count(),
+            linked_albums,
+            family: phone.listed.token.scope == Scope::Family,
+            name: phone.listed.token.name,
+            uploaded_at: phone.uploaded_ms.map(moment),
+            state: phone.listed.state.into(),
+        })
     };
     let left_out = phones::inbox::left_out(library.core()).await?;
     let trouble = phones::listening(&library).and_then(Result::err);
@@ -102,7 +88,10 @@ pub(crate) async fn list_phones(State(library): State<Library>) -> Result<Json<P
         trouble: trouble.as_ref().map(ToString::to_string),
         trouble_said: trouble.as_ref().map(Into::into),
         addresses: addresses(&library),
-        phones: phones::list(&library)?.into_iter().map(body).collect(),
+        phones: phones::list(&library)?
+            .into_iter()
+            .map(body)
+            .collect::<Result<_, _>>()?,
     }))
 }
 

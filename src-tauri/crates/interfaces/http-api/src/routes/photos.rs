@@ -124,7 +124,7 @@ pub(crate) async fn change(
         Selection::Ids(vec![id])
     };
     let change = PhotoChange::try_from(body)?;
-    let done = edit::apply(&library, selection, change, share.or_unsaid()).await?;
+    let done = edit::apply(&library, selection, change, share.into()).await?;
     // The change may have hidden it.
     let photo = current(&library.with_hidden(), &caller, id).await?;
     let tag = [(header::ETAG, record_tag(&photo))];

@@ -216,8 +216,7 @@ pub(crate) async fn rotate(
     extract::Json(body): extract::Json<RotateBody>,
 ) -> Result<Json<EditsDone>, Problem> {
     let selection = selected(body.ids, body.query.clone(), body.except, body.group)?;
-    let done =
-        pictures::rotate(&library, selection, turns(body.degrees)?, share.or_unsaid()).await?;
+    let done = pictures::rotate(&library, selection, turns(body.degrees)?, share.into()).await?;
     Ok(Json(answer(&library, done, body.query).await?))
 }
 

@@ -19,7 +19,6 @@ use kinfolio_library::recognition::{self, decisions, download, people};
 use super::photos::FOR_GOOD;
 use super::pictures::jpeg_response;
 use super::search::bounded;
-use super::sharing::ShareParams;
 use crate::extract::{self, Query, Segment};
 
 const FACES_DEFAULT: u32 = 200;
@@ -71,18 +70,15 @@ pub(crate) async fn face_group(
 #[cfg_attr(test, utoipa::path(
     post,
     path = "/api/v1/face-decisions",
-    params(ShareParams),
     tag = "organise",
     responses((status = 200, body = Decided))
 ))]
 pub(crate) async fn decide_faces(
     State(library): State<Library>,
-    Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<FaceDecision>,
 ) -> Result<Json<Decided>, Problem> {
     let (decision, faces) = body.try_into()?;
-    let (done, group) =
-        decisions::decide(library.recognizer(), decision, faces, share.or_unsaid()).await?;
+    let (done, group) = decisions::decide(library.recognizer(), decision, faces).await?;
     Ok(Json(Decided {
         state: done.settled.into(),
         height: done.height,

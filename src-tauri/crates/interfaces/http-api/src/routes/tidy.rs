@@ -12,7 +12,6 @@ use kinfolio_api_types::tidy::{
 use kinfolio_library::{Library, tidy};
 use serde::Deserialize;
 
-use super::sharing::ShareParams;
 use crate::extract::{self, Query};
 
 /// Selects proposals.
@@ -126,16 +125,14 @@ pub(crate) async fn corrected_trip(
     post,
     path = "/api/v1/tidy",
     tag = "organise",
-    params(ShareParams),
     responses((status = 200, body = EditsDone))
 ))]
 pub(crate) async fn answer_proposals(
     State(library): State<Library>,
-    Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<TidyBody>,
 ) -> Result<Json<EditsDone>, Problem> {
     let plan = tidy::plan(&library, body.into()).await?;
-    let done = tidy::carry_out(&library, &plan, share.or_ask()).await?;
+    let done = tidy::carry_out(&library, &plan).await?;
     Ok(Json(EditsDone {
         stayed: plan.stayed,
         ..done.into()

@@ -104,12 +104,12 @@ pub(crate) async fn tv_photo(
     let Status::Playing(show) = status_of(&library, &headers)? else {
         return Err(LibraryError::from(TvError::NotShown).into());
     };
-    let photo = show.photo(&library, id).await?;
+    let photo = show.photo(&library, id).await?.photo;
     for_other_people(
         &library,
         photo,
         Version::Screen,
-        Purpose::LinkScreen,
+        Purpose::LinkDownload,
         &headers,
     )
     .await

@@ -9,8 +9,6 @@ use kinfolio_api_types::foreseen::UndoForeseen;
 use kinfolio_http_access::Caller;
 use kinfolio_library::{Library, undo};
 
-use super::sharing::ShareParams;
-use crate::extract::Query;
 use crate::hidden::unless_locked;
 
 /// Undoes this device's last action
@@ -21,7 +19,6 @@ use crate::hidden::unless_locked;
 #[cfg_attr(test, utoipa::path(
     post,
     path = "/api/v1/undo",
-    params(ShareParams),
     tag = "photos",
     responses(
         (status = 200, body = UndoDone),
@@ -30,13 +27,9 @@ use crate::hidden::unless_locked;
 pub(crate) async fn undo(
     State(library): State<Library>,
     Extension(caller): Extension<Caller>,
-    Query(share): Query<ShareParams>,
 ) -> Result<Json<UndoDone>, Problem> {
     let library = unless_locked(library, &caller);
-    Ok(described(
-        undo::undo(&library, share.or_unsaid()).await?,
-        &caller,
-    ))
+    Ok(described(undo::undo(&library).await?, &caller))
 }
 
 /// Only an admin is told what was recorded about a purged photo.
@@ -54,19 +47,17 @@ fn described(undone: undo::Undone, caller: &Caller) -> Json<UndoDone> {
 #[cfg_attr(test, utoipa::path(
     post,
     path = "/api/v1/redo",
-    params(ShareParams),
     tag = "photos",
     responses((status = 200, body = UndoDone))
 ))]
 pub(crate) async fn redo(
     State(library): State<Library>,
     Extension(caller): Extension<Caller>,
-    Query(share): Query<ShareParams>,
 ) -> Result<Json<UndoDone>, Problem> {
     let library = unless_locked(library, &caller);
     let detail =
         "there is nothing to redo: only undos since this device's last change can be redone";
-    let redone = undo::redo(&library, share.or_unsaid()).await?;
+    let redone = undo::redo(&library).await?;
     let redone = redone.map(|done| described(done, &caller));
     redone.ok_or_else(|| Problem::new(StatusCode::CONFLICT, "nothing_to_redo", detail))
 }

@@ -48,6 +48,6 @@ pub(crate) async fn choose_version(
     Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<VersionChosen>,
 ) -> Result<Json<EditsDone>, Problem> {
-    let done = versions::choose(&library, id, body.choice.into(), share.or_ask()).await?;
+    let done = versions::choose(&library, id, body.choice.into(), share.into()).await?;
     Ok(Json(done.into()))
 }

@@ -20,6 +20,7 @@ use kinfolio_library::links::{LinkError, LinkId, Visit};
 use kinfolio_library::pictures;
 use kinfolio_library::query::SEARCH_LIMIT_MAX;
 use serde::Deserialize;
+use sha2::{Digest, Sha256};
 
 use super::conditions::not_modified;
 use super::downloads::{copy_response, zip_response};
@@ -63,10 +64,11 @@ pub(crate) async fn begin_visit(
         (visit, _) => visit,
     };
     let visit = visit.map_err(for_visitor)?;
+    let title = visit.title(&app.library).map_err(for_visitor)?;
     let cookie = cookie::write_ticket(&client, visit.link().id(), &visit.ticket());
     Ok((
         [(header::SET_COOKIE, cookie)],
-        Json(VisitBody::from(visit.link())),
+        Json(VisitBody::new(visit.link(), title)),
     )
         .into_response())
 }
@@ -123,10 +125,10 @@ pub(crate) async fn shared_photos(
     let visit = resume(&library, &client, link, &headers)?;
     let limit = bounded(params.limit, LIMIT_DEFAULT, SEARCH_LIMIT_MAX)?;
     let page = visit.page(&library, params.from as usize, limit).await;
-    let page = page.map_err(for_visitor)?;
+    let (photos, next) = page.map_err(for_visitor)?;
     Ok(Json(SharedPage {
-        photos: page.photos.into_iter().map(Into::into).collect(),
-        next: page.next,
+        photos: photos.into_iter().map(Into::into).collect(),
+        next: next.map(|next| next.to_string()),
     }))
 }
 
@@ -141,7 +143,7 @@ pub(crate) enum Version {
     Large,
     /// A picture for a whole screen, or a video that every browser plays.
     Screen,
-    /// The original if the link allows that and it is not edited, and otherwise a copy at full size.
+    /// The original if the link allows that, it is not edited and nothing was removed from it. Otherwise a full copy.
     Download,
 }
 
@@ -183,8 +185,9 @@ pub(crate) async fn shared_photo(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let visit = resume(&library, &client, link, &headers)?;
-    let photo = visit.photo(&library, id).await.map_err(for_visitor)?;
-    for_other_people(&library, photo, version, visit.purpose(), &headers).await
+    let shown = visit.photo(&library, id).await.map_err(for_visitor)?;
+    let purpose = visit.purpose(&shown);
+    for_other_people(&library, shown.photo, version, purpose, &headers).await
 }
 
 /// A version of a photo for somebody who is not of the household.
@@ -211,7 +214,14 @@ async fn version_of(
     download: Purpose,
     headers: &HeaderMap,
 ) -> Result<Response, Problem> {
-    let tag = format!("\"{}-{version:?}-{}\"", photo.id, photo.adjustments);
+    // A copy contains the caption, so a browser must not keep it after that was removed.
+    let words = Sha256::digest(format!("{} {}", photo.taken_at, photo.caption));
+    let tag = format!(
+        "\"{}-{version:?}-{}-{}\"",
+        photo.id,
+        photo.adjustments,
+        hex::encode(&words[..8])
+    );
     if let Some(response) = not_modified(headers, &tag, ASK_AGAIN) {
         return Ok(response);
     }
@@ -223,7 +233,8 @@ async fn version_of(
             return converted_for_guests(library, photo.id, headers).await;
         }
         Version::Screen => {
-            let copy = copy_response(library, photo, Purpose::LinkScreen, headers).await?;
+            let purpose = Purpose::link_screen(photo.shown_size());
+            let copy = copy_response(library, photo, purpose, headers).await?;
             return Ok(([(header::ETAG, tag)], copy).into_response());
         }
     };
@@ -248,7 +259,7 @@ pub(crate) async fn shared_download(
     headers: HeaderMap,
 ) -> Result<Response, Problem> {
     let visit = resume(&library, &client, link, &headers)?;
-    let album = visit.link().album.clone();
+    let album = visit.title(&library).map_err(for_visitor)?;
     let zip = visit.zip(&library).await.map_err(for_visitor)?;
     Ok(zip_response(&album, Body::from_stream(zip)))
 }

@@ -3,7 +3,6 @@
 use bytes::Bytes;
 use kinfolio_catalog::{FileHash, PhotoChange};
 use kinfolio_core::event::Event;
-use kinfolio_core::gate::{Cause, Share};
 use kinfolio_core::lifecycle::founding::{self, Founding};
 use kinfolio_core::reading::selection::PHOTOS_MAX;
 use kinfolio_core::writing::large_changes;
@@ -12,8 +11,6 @@ use kinfolio_core::writing::submit::{self, payloads, undoable_context};
 use super::{PART_BYTES_MAX, split, write};
 use crate::tests::pending::{Alone, add};
 use crate::{Library, undo};
-
-const AGREED: Cause = Cause::Person(Share::Yes);
 
 fn five_stars() -> PhotoChange {
     PhotoChange {
@@ -69,10 +66,10 @@ async fn one_undo_reverts_all_parts() {
     let folder = tempfile::tempdir().unwrap();
     let library = only_device(&folder).await;
     let (photos, parts) = prepare(&library).await;
-    let done = write(&library, &AGREED, parts, 3, 3).await.unwrap();
+    let done = write(&library, parts, 3, 3).await.unwrap();
     assert_eq!(done.photos, 3);
     assert_eq!(ratings(&library, &photos), [5, 5, 5]);
-    assert_eq!(undo::undo(&library, Share::Yes).await.unwrap().undone, 3);
+    assert_eq!(undo::undo(&library).await.unwrap().undone, 3);
     assert_eq!(ratings(&library, &photos), [0, 0, 0]);
     library.close().await;
 }
@@ -84,11 +81,11 @@ async fn a_failed_part_says_how_much_was_changed() {
     let (photos, mut parts) = prepare(&library).await;
     // The ledger refuses a payload of this size.
     parts[1] = vec![vec![0; 2 * PART_BYTES_MAX].into()];
-    let error = write(&library, &AGREED, parts, 3, 3).await.unwrap_err();
+    let error = write(&library, parts, 3, 3).await.unwrap_err();
     assert_eq!(error.code().name(), "partly_changed");
     assert!(error.to_string().contains("about 33 %"), "{error}");
     assert_eq!(ratings(&library, &photos), [5, 0, 0]);
-    assert_eq!(undo::undo(&library, Share::Yes).await.unwrap().undone, 1);
+    assert_eq!(undo::undo(&library).await.unwrap().undone, 1);
     assert_eq!(ratings(&library, &photos), [0, 0, 0]);
     library.close().await;
 }
@@ -98,10 +95,10 @@ async fn without_a_quorum_all_parts_are_pending() {
     let alone = Alone::found();
     let library = Library::open(&alone.root).await.unwrap();
     let (photos, parts) = prepare(&library).await;
-    let done = write(&library, &AGREED, parts, 3, 3).await.unwrap();
+    let done = write(&library, parts, 3, 3).await.unwrap();
     assert_eq!(done.settled, submit::CommitState::Pending);
     assert_eq!(ratings(&library, &photos), [5, 5, 5]);
-    assert_eq!(undo::undo(&library, Share::Yes).await.unwrap().undone, 3);
+    assert_eq!(undo::undo(&library).await.unwrap().undone, 3);
     assert_eq!(ratings(&library, &photos), [0, 0, 0]);
     library.close().await;
 }
@@ -119,7 +116,7 @@ async fn a_large_change_has_progress_while_it_runs() {
         events.try_recv().unwrap(),
         crate::Event::Core(Event::Changing)
     ) {}
-    write(&library, &AGREED, parts, 3, 3).await.unwrap();
+    write(&library, parts, 3, 3).await.unwrap();
     assert_eq!(progress(), Some((3, 1_000_000)));
     drop(running);
     assert_eq!(progress(), None);

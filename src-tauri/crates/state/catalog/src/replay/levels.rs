@@ -172,6 +172,11 @@ impl Levels {
     }
 }
 
+/// Whether the author of an edit had published lists, and let its time end links and tokens.
+pub(super) fn is_from_after_levels(place: &EditOrigin) -> bool {
+    place.context.rules != RulesVersion::UNNAMED
+}
+
 /// The level below which an edit was skipped.
 fn level_of(edit: &LibraryEdit) -> FeatureLevel {
     match edit {

@@ -1,4 +1,4 @@
-//! The gate for the trash and for purges: work that the deciding person had not seen keeps the whole photo.
+//! The rule for the trash and for purges: work that the deciding person had not seen keeps the whole photo.
 //!
 //! Work that is earlier in the ledger is shared among the files of a photo before any of them goes, so that
 //! `merge/trash.rs` refuses the removal for all. Work that is later brings all of them back. Every entry in a

@@ -10,8 +10,8 @@ use kinfolio_edits::own_place::OwnPlace;
 use kinfolio_edits::payload::BackupFolder;
 use kinfolio_edits::settings::{SettingConflict, Settings, TokenHash};
 
-use crate::household::{read_albums, read_members, read_or_default, read_settings, read_writers};
-use crate::{CatalogError, MemberVersions, PausedAccess, Snapshot, Standings, tables};
+use crate::household::{read_albums, read_or_default, read_settings, read_standings, read_writers};
+use crate::{CatalogError, MemberVersions, PausedAccess, Report, Snapshot, Standings, tables};
 
 /// Methods fail only if the file cannot be read.
 impl Snapshot {
@@ -48,10 +48,10 @@ impl Snapshot {
         read_albums(&self.transaction.open_table(tables::SETTINGS)?)
     }
 
-    /// Whether a link is valid at this time, or would be after an undo.
-    pub fn has_links(&self, now_ms: i64) -> Result<bool, CatalogError> {
-        let log = self.album_log()?;
-        Ok(log.links().any(|(_, link)| link.expires_ms > now_ms))
+    /// When the next link or token expires of which the ledger does not know that yet, in Unix milliseconds.
+    pub fn next_expiry_ms(&self) -> Result<Option<i64>, CatalogError> {
+        let table = self.transaction.open_table(tables::SETTINGS)?;
+        read_or_default(&table, tables::NEXT_EXPIRY_KEY)
     }
 
     /// The hashes of all links that are not revoked, also of those whose albums were removed.
@@ -74,14 +74,20 @@ impl Snapshot {
 
     /// The reports about devices that count.
     pub fn standings(&self) -> Result<Standings, CatalogError> {
-        let table = self.transaction.open_table(tables::SETTINGS)?;
-        let all: Standings = read_or_default(&table, tables::STANDINGS_KEY)?;
-        if all == Standings::default() {
-            return Ok(all);
-        }
-        let members = read_members(&self.transaction.open_table(tables::MEMBERS)?)?;
-        let known = Vec::from_iter(self.devices()?.into_iter().map(|(id, _)| id));
-        Ok(all.counting(&members, &known))
+        self.standings_with(Vec::new())
+    }
+
+    /// The same, if the ledger also had these reports, each with its author.
+    pub fn standings_with(
+        &self,
+        further: Vec<(DeviceId, Report)>,
+    ) -> Result<Standings, CatalogError> {
+        read_standings(
+            &self.transaction.open_table(tables::SETTINGS)?,
+            &self.transaction.open_table(tables::MEMBERS)?,
+            &self.transaction.open_table(tables::DEVICES)?,
+            further,
+        )
     }
 
     /// The tokens that were made on a device, with their names.

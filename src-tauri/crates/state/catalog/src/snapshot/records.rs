@@ -5,15 +5,46 @@ use kinfolio_edits::merge::{PENDING, Visibility};
 use kinfolio_edits::own_place::OwnPlace;
 use kinfolio_edits::payload::LibraryEdit;
 use kinfolio_edits::photo::{HistoryEntry, HistoryEvent, PhotoFile};
-use kinfolio_metadata::Metadata;
+use kinfolio_metadata::{Contents, Metadata};
 
 use crate::CatalogError;
 use crate::row::{self, HistoryKind, HistoryRow, PhotoRow};
-use crate::versions::change_in;
+use crate::storage::{ReadableTable, StoredValue};
+use crate::versions::{change_in, values_in};
+
+/// The record of a file, from its row and the payloads that the row names.
+pub(crate) fn whole_record(
+    edits: &impl ReadableTable<(u64, u32), &'static [u8]>,
+    row: &PhotoRow,
+    visibility: Visibility,
+    places: &[OwnPlace],
+) -> Result<PhotoFile, CatalogError> {
+    let words = |at| edits.get(at)?.ok_or(CatalogError::Row("edits"));
+    let reread = row.reread.map(words).transpose()?;
+    let reread = reread.as_ref().map(StoredValue::value);
+    let mut photo = record(words(row.facts)?.value(), reread, row, visibility, places)?;
+    if let Some(at) = row.drawn {
+        let Ok(LibraryEdit::Drawn(_, drawing)) = LibraryEdit::decode(words(at)?.value()) else {
+            return Err(CatalogError::Row("edits"));
+        };
+        photo.metadata.complete(drawing);
+    }
+    if let Some(by) = row
+        .version
+        .values_by
+        .filter(|by| by.position() != row.facts)
+    {
+        photo.metadata.contents = Some(Contents {
+            picture: row.version.picture.clone(),
+            values: values_in(words(by.position())?.value())?,
+        });
+    }
+    Ok(photo)
+}
 
 /// Combines the payload that added a photo with later changes. `reread` is the payload of the edit that has read the
 /// file again.
-pub(super) fn record(
+fn record(
     facts: &[u8],
     reread: Option<&[u8]>,
     row: &PhotoRow,

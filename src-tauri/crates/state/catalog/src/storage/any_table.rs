@@ -5,7 +5,6 @@ use std::ops::Bound;
 use redb::{ReadTransaction, TableError, Value, WriteTransaction};
 
 use super::layers::LayerNames;
-use super::overlay::Overlay;
 use super::raw::{Raw, Result};
 use super::{Key, TableDefinition, open_to_read, open_to_write};
 
@@ -41,7 +40,7 @@ impl AnyTable {
         transaction: &ReadTransaction,
         mut visit: impl FnMut(&[u8], &[u8]),
     ) -> Result<(), TableError> {
-        let table = open_to_read(transaction, &Overlay::default(), self.layers, false)?;
+        let table = open_to_read(transaction, self.layers, false)?;
         for row in table.range((Bound::Unbounded, Bound::Unbounded))? {
             let (key, value) = row?;
             visit(key.value(), value.value());

@@ -4,10 +4,10 @@
 //! same code, and neither needs memory. Pending edits never change a decided row, and their layer is dropped as a
 //! whole.
 
-use redb::{TableError, TableHandle, WriteTransaction};
+use redb::{ReadOnlyTable, ReadableTableMetadata, TableError, TableHandle, WriteTransaction};
 
-use super::overlay::{Overlaid, Writable};
-use super::raw::{Bounds, Bytes, RawTable, Result, Rows, merged};
+use super::buffer::Buffered;
+use super::raw::{Bounds, Bytes, Raw, RawTable, Result, Rows, merged};
 
 /// What the names of all pending layers begin with.
 pub(super) const PENDING_PREFIX: &str = "pending/";
@@ -80,7 +80,7 @@ impl<T: RawTable> Layered<T> {
     }
 }
 
-impl Layered<Overlaid> {
+impl Layered<ReadOnlyTable<Raw, Raw>> {
     pub(super) fn len(&self) -> Result<u64> {
         Ok(match &self.pending {
             Some((written, hidden)) => self.decided.len()? + written.len()? - hidden.len()?,
@@ -89,7 +89,7 @@ impl Layered<Overlaid> {
     }
 }
 
-impl Layered<Writable<'_>> {
+impl Layered<Buffered<'_>> {
     pub(super) fn insert(&mut self, key: &[u8], value: &[u8]) -> Result<()> {
         self.top().put(key, Some(value))?;
         self.hide(key)

@@ -105,6 +105,7 @@ impl Model {
             | LibraryEdit::Answered(_)
             | LibraryEdit::Reported(_)
             | LibraryEdit::CloudLink(..)
+            | LibraryEdit::Publication(_)
             | LibraryEdit::AccessPaused(_)
             | LibraryEdit::AccessResumed(_)
             | LibraryEdit::Nothing

@@ -5,12 +5,12 @@ use kinfolio_edits::label::LabelKind;
 use kinfolio_edits::payload::{LibraryEdit, PhotoChange};
 use kinfolio_edits::whole_photo::Role;
 use kinfolio_metadata::Kind;
-use proptest::prelude::{Just, Strategy, any, prop};
+use proptest::prelude::{Just, Strategy};
 use proptest::{prop_assert_eq, proptest};
 
 use super::chain::{Chain, photo, undo};
 use super::{add_tag, change, id, open, trash};
-use crate::{Catalog, View};
+use crate::{Catalog};
 
 const DAY: &str = "2019-07-14T10:00:00";
 
@@ -294,38 +294,5 @@ proptest! {
             catalog.apply(std::slice::from_ref(block)).unwrap();
         }
         prop_assert_eq!(whole_photos(&catalog), [vec![1, 2, 3, 4, 5], vec![6]]);
-    }
-
-    #[test]
-    fn a_trial_shows_what_the_edit_does_afterwards(
-        steps in prop::collection::vec((prop::collection::btree_set(1..6u8, 1..4), any::<[Option<bool>; 3]>()), 10),
-    ) {
-        let dir = tempfile::tempdir().unwrap();
-        let catalog = open(&dir);
-        let mut chain = Chain::founded();
-        let names = ["IMG_E1.JPG", "IMG_1.JPG", "IMG_1.DNG", "IMG_1.MOV", "IMG_1.AAE"];
-        chain.block(1, 0, &Vec::from_iter(names.iter().zip(1..).map(|(name, n)| file(n, name, DAY))));
-        for device in 1..=3 {
-            chain.block(device, 1, &[LibraryEdit::Nothing]);
-        }
-        catalog.apply(chain.blocks()).unwrap();
-        for (files, [trash, separate, hidden]) in steps {
-            let files = Vec::from_iter(files.into_iter().map(id));
-            let trash = trash.or(separate.is_none().then_some(false));
-            let edits = [change(&files, PhotoChange { trash, hidden, separate, ..PhotoChange::default() })];
-            let before = catalog.view().unwrap();
-            let next = chain.blocks().len();
-            let of = |view: &View| {
-                let file = |id| (view.files_of_photo(&id).unwrap(), view.is_hidden(&id).unwrap());
-                Vec::from_iter((1..6).map(id).map(file))
-            };
-            let unchanged = of(&before);
-            let source = before.own_source(chain.device(1)).unwrap();
-            let (trial, _) = before.after(&source, &[edits[0].encode()]).unwrap();
-            prop_assert_eq!(of(&catalog.view().unwrap()), unchanged);
-            chain.block(1, next as u64 - 1, &edits);
-            catalog.apply(&chain.blocks()[next..]).unwrap();
-            prop_assert_eq!(of(&catalog.view().unwrap()), of(&trial));
-        }
     }
 }

@@ -69,7 +69,7 @@ impl View {
             Ok(LibraryEdit::FileChanged(change)) => {
                 Vec::from_iter(self.rest_of_file_change(&change, held)?)
             }
-            // The gate holds no other kinds. A thief's record must not have the family write its tokens or purges.
+            // No other kinds are ever held. A thief's record must not have the family write its tokens or purges.
             Ok(LibraryEdit::Settings(change)) => {
                 let (harmless, _) = crate::pending_rights::split(change);
                 vec![LibraryEdit::Settings(harmless)]

@@ -6,16 +6,20 @@ use kinfolio_chain::edit::Change as MemberChange;
 use kinfolio_chain::{DeviceId, Epoch, EpochAuthor, Height, Member, Role};
 use kinfolio_edits::cloud_link::{CloudLinkId, CloudLinks, Step};
 use kinfolio_edits::folder_in_place::{FolderLog, FolderRecord};
-use kinfolio_edits::merge::Author;
+use kinfolio_edits::merge::{Author, Stamp};
 use kinfolio_edits::own_place::PlaceLog;
 use kinfolio_edits::payload::BackupFolder;
 use kinfolio_edits::settings::{Settings, SettingsChange};
 
 use super::Tables;
 use crate::held_rows::{self, HeldRow};
-use crate::household::{read_albums, read_members, read_or_default, read_settings, read_writers};
+use crate::household::{
+    read_albums, read_members, read_or_default, read_settings, read_standings, read_writers,
+};
 use crate::storage::ReadableTable;
-use crate::{ActionName, CatalogError, HeldId, PausedAccess, Report, Standings, row, tables};
+use crate::{
+    ActionName, CatalogError, HeldId, LabelRename, PausedAccess, Report, Standings, row, tables,
+};
 
 impl Tables<'_> {
     pub(crate) fn put_founders(&mut self, members: &[Member]) -> Result<(), CatalogError> {
@@ -133,6 +137,17 @@ impl Tables<'_> {
         self.put_row(tables::STANDINGS_KEY, &standings)
     }
 
+    /// The reports about devices that count.
+    pub(crate) fn standings(&self) -> Result<Standings, CatalogError> {
+        read_standings(&self.settings, &self.members, &self.devices, Vec::new())
+    }
+
+    /// The renames and removals of labels that were not undone.
+    pub(crate) fn renames(&self) -> Result<Vec<(Stamp, LabelRename)>, CatalogError> {
+        let moves = self.labels.moves_above(0)?.into_iter();
+        Ok(moves.map(|(_, by, rename)| (by, rename)).collect())
+    }
+
     pub(crate) fn change_paused(
         &mut self,
         change: impl FnOnce(&mut PausedAccess),
@@ -182,15 +197,12 @@ impl Tables<'_> {
         author: &Author,
         mut change: SettingsChange,
     ) -> Result<(), CatalogError> {
-        let mut renames = Vec::new();
-        if !change.albums.is_empty() || !change.birthdays.is_empty() {
-            renames.extend(
-                self.labels
-                    .moves_above(0)?
-                    .into_iter()
-                    .map(|(_, by, rename)| (by, rename)),
-            );
-        }
+        let has_labels = !change.albums.is_empty() || !change.birthdays.is_empty();
+        let renames = if has_labels {
+            self.renames()?
+        } else {
+            Vec::new()
+        };
         if !change.albums.is_empty() {
             let mut albums = read_albums(&self.settings)?;
             albums.write(author, std::mem::take(&mut change.albums), &renames);

@@ -23,6 +23,8 @@ pub(super) struct Unlisted<'t> {
     labels: Table<'t, (u8, &'static str, bool), u64>,
     /// Files whose photos have gained or lost one since the last update.
     pub(super) regrouped: BTreeSet<FileHash>,
+    /// See [`Tables::take_newly_hidden`].
+    pub(super) newly_hidden: Vec<FileHash>,
 }
 
 impl<'t> Unlisted<'t> {
@@ -33,7 +35,12 @@ impl<'t> Unlisted<'t> {
             days: transaction.open_table(tables::UNLISTED_DAYS)?,
             labels: transaction.open_table(tables::HIDDEN_LABELS)?,
             regrouped: BTreeSet::new(),
+            newly_hidden: Vec::new(),
         })
+    }
+
+    pub(super) fn is_hidden(&self, id: &FileHash) -> Result<bool, CatalogError> {
+        Ok(self.hidden.get(&id.0)?.is_some())
     }
 
     fn put(&mut self, id: &FileHash, now: Option<Entry>) -> Result<(), CatalogError> {
@@ -52,6 +59,7 @@ impl<'t> Unlisted<'t> {
                 .insert(&id.0, &*row::encode(&now, "unlisted")?)?;
             if now.visibility.hidden {
                 self.hidden.insert(&id.0, ())?;
+                self.newly_hidden.push(*id);
             }
         }
         Ok(())

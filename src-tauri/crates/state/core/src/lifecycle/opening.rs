@@ -236,7 +236,6 @@ impl CoreParts {
             writing: Writing::default(),
             former_folders: Default::default(),
             unrecorded_reports: self.unrecorded_reports,
-            findings: OnceLock::new(),
             stores: Stores {
                 originals: served.originals,
                 in_place,

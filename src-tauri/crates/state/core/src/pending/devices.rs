@@ -16,8 +16,8 @@ use kinfolio_node::{
 use super::{Finding, Source, encode, take};
 use crate::Core;
 use crate::error::{LibraryError, Result};
-use crate::gate::Gate;
 use crate::household::peers::{FileKind, read_whole, within_reach};
+use crate::outsiders::Guard;
 use crate::projection::replay::next_blocks;
 use crate::projection::updating;
 use crate::tasks::power::Work;
@@ -204,7 +204,7 @@ impl Worker for FromDevices {
                 .map(|range| ((range, ()), Finding::Open))
                 .collect();
             let is_new = |_: &EditRange, holding| holding == Holding::Missing;
-            let taker = (node, &mut Gate::of(core));
+            let taker = (node, &mut Guard::of(core));
             take(taker, &source, &mut listing, Intake::InOrder, is_new).await?;
         }
         Ok(Next::Within(POLL_EVERY))

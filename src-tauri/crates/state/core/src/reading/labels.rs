@@ -38,7 +38,7 @@ pub async fn list(
 pub fn shared_albums(view: &View) -> Result<BTreeMap<String, Album>> {
     let mut albums = view.albums()?;
     let now = kinfolio_environment::now_ms();
-    albums.retain(|_, album| album.links.values().any(|link| link.expires_ms > now));
+    albums.retain(|_, album| album.links.values().any(|link| !link.is_expired(now)));
     Ok(albums)
 }
 

@@ -1,4 +1,4 @@
-//! Runs searches, for the UI and the API as well as for the gate, and reads the data for the map.
+//! Runs searches, for the UI and the API, and reads the data for the map.
 //!
 //! The crate `search` has the query language and the index. This module adds what the index does not know. A query goes
 //! through these steps:
@@ -14,12 +14,11 @@
 
 mod overviews;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use kinfolio_catalog::{FieldType, FileHash, Naming, Part, PhotoFile, View};
 use kinfolio_environment::threads::block_in_place;
-use kinfolio_search::{Query, folded};
+use kinfolio_search::{Query, Recognised, folded};
 
 use crate::copies::safety;
 use crate::error::{LibraryError, Result};
@@ -52,6 +51,19 @@ impl Searcher {
     /// Searches in this library.
     pub fn new(core: Core, findings: Arc<dyn Findings>) -> Self {
         Self { core, findings }
+    }
+
+    /// Those of `photos` in which recognition has not yet looked for something. It blocks.
+    ///
+    /// # Errors
+    /// The catalogue or the findings cannot be read.
+    pub fn unanalysed(
+        &self,
+        view: &View,
+        kind: Recognised,
+        photos: &[FileHash],
+    ) -> Result<Vec<FileHash>> {
+        self.findings.unanalysed(view, kind, photos)
     }
 
     /// The same search, with or without hidden photos.
@@ -347,7 +359,6 @@ async fn prepare(
     read: fn(Query) -> Query,
     of_whole_photos: bool,
     naming: Naming,
-    new_versions: BTreeMap<FileHash, FileHash>,
 ) -> Result<Query> {
     let (text, is_as_shown) = split_as_shown(text);
     let text = &spelled_out(searcher, text, is_as_shown);
@@ -362,30 +373,13 @@ async fn prepare(
     if naming != Naming::Current {
         query.allow_all_typos();
     }
-    resolve(searcher, query.with_new_versions(new_versions), text).await
+    resolve(searcher, query, text).await
 }
 
-/// Maps the other versions of each photo to its current version, if they have the same picture. The current version
-/// will inherit their findings, although that can take days while a laptop is on battery power.
-///
-/// Without the findings, a photo would seem to leave the smart album `thing:dog` when a program writes a caption into
-/// its file, and the gate would let that caption through.
-fn new_versions(view: &View, photos: &[PhotoFile]) -> Result<BTreeMap<FileHash, FileHash>> {
-    let mut replaced = BTreeMap::new();
-    for photo in photos.iter().filter(|photo| photo.versions.len() > 1) {
-        for file in view.with_picture_of(&photo.id)? {
-            if file != photo.id && photo.versions.contains(&file) {
-                replaced.insert(file, photo.id);
-            }
-        }
-    }
-    Ok(replaced)
-}
-
-/// For each query, returns those of `photos` that it would find in `view`. The gate uses this for a trial, which the
-/// index does not contain. Pass at most a few thousand photos. An invalid query, as after the removal of a field, finds
+/// For each query, returns those of `photos` that it would find if their places had this `naming`, which the
+/// index may not have. Pass at most a few thousand photos. An invalid query, as after the removal of a field, finds
 /// nothing.
-pub(crate) async fn matching(
+pub async fn matching(
     searcher: &Searcher,
     view: &View,
     texts: &[&str],
@@ -394,19 +388,10 @@ pub(crate) async fn matching(
 ) -> Result<Vec<Vec<FileHash>>> {
     // The places in the index decide what a sentence means.
     searcher.projection().wait_for_initial_index().await?;
-    let new_versions = block_in_place(|| new_versions(view, photos))?;
     let mut queries = Vec::new();
     let mut are_valid = Vec::new();
     for text in texts {
-        let prepared = prepare(
-            searcher,
-            text,
-            Query::exactly,
-            true,
-            naming,
-            new_versions.clone(),
-        )
-        .await;
+        let prepared = prepare(searcher, text, Query::exactly, true, naming).await;
         let is_valid = !matches!(prepared, Err(LibraryError::BadQuery(_)));
         are_valid.push(is_valid);
         queries.extend(is_valid.then_some(prepared).transpose()?);
@@ -451,15 +436,7 @@ async fn all_read(
 ) -> Result<Vec<FileHash>> {
     // The places in the index decide what a sentence means.
     searcher.projection().wait_until_indexed().await?;
-    let query = prepare(
-        searcher,
-        text,
-        read,
-        of_whole_photos,
-        Naming::Current,
-        BTreeMap::new(),
-    )
-    .await?;
+    let query = prepare(searcher, text, read, of_whole_photos, Naming::Current).await?;
     all_ids(searcher, query).await
 }
 

@@ -1,8 +1,5 @@
-//! Submits this device's edits to the ledger. Each call passes the [gate](crate::gate), gives the edits to the node,
-//! and waits until the catalogue shows them, so that the caller's next read sees its own change.
-//!
-//! Features must write through [`write()`], [`send`] or [`send_for`]. An edit that went to the node directly could add
-//! a private photo to a shared album without anybody being asked. `tests/it/structure.rs` checks that.
+//! Submits this device's edits to the ledger. Each call gives the edits to the node, and waits until the catalogue shows
+//! them, so that the caller's next read sees its own change.
 
 use bytes::Bytes;
 use kinfolio_catalog::{EditContext, EditId, FileHash, LibraryEdit, PhotoChange, SettingsChange};
@@ -10,7 +7,6 @@ use kinfolio_node::Receipt;
 
 use crate::Core;
 use crate::error::{LibraryError, Result};
-use crate::gate::{Cause, Exposure, Gate, Passed, Share};
 pub use crate::payload::{PHOTOS_PER_PAYLOAD, edit_context, undoable_context};
 use crate::projection::updating;
 use crate::writing::large_changes;
@@ -89,32 +85,20 @@ pub fn payloads(
 
 /// Submits the edits of an action that changes this number of `photos`, and tracks its progress if it is large. Nothing
 /// is written if `payloads` is empty.
-pub async fn write(core: &Core, cause: &Cause, payloads: Vec<Bytes>, photos: u64) -> Result<Done> {
+pub async fn write(core: &Core, payloads: Vec<Bytes>, photos: u64) -> Result<Done> {
     if payloads.is_empty() {
         return Ok(Done::nothing(core));
     }
     let _changing = large_changes::begin(core, photos);
-    Ok(send_for(core, cause, payloads).await?.0.done(photos))
+    Ok(send(core, payloads).await?.done(photos))
 }
 
-/// Submits edits that no person has asked for. Whatever they would expose is held.
-pub async fn send(core: &Core, payloads: Vec<Bytes>) -> Result<Sent> {
-    let cause = Cause::Unattended(Vec::new());
-    Ok(send_for(core, &cause, payloads).await?.0)
-}
-
-/// Submits, in one call to the node, what the gate lets pass of `payloads`, and waits until the library shows it. Also
-/// returns what the held parts would have exposed.
+/// Submits edits in one call to the node, and waits until the library shows them, decided or pending.
 ///
 /// # Errors
-/// `ShowsMore` if a person has to agree first, or the ledger or the catalogue fails. If only the catalogue has failed,
-/// the error says that the change was saved.
-pub async fn send_for(
-    core: &Core,
-    cause: &Cause,
-    payloads: Vec<Bytes>,
-) -> Result<(Sent, Vec<Exposure>)> {
-    // An edit claims that its author has seen the whole chain, so the gate of a new device must see those links too.
+/// The ledger or the catalogue fails. If only the catalogue has failed, the error says that the change was saved.
+pub async fn send(core: &Core, payloads: Vec<Bytes>) -> Result<Sent> {
+    // An edit claims that its author has seen the whole chain, so a new device must show all of it first.
     if let Some(goal) = core.projection().catching_up.goal() {
         let tip = core.node().tip().height;
         if tip < goal {
@@ -123,18 +107,6 @@ pub async fn send_for(
         let shown = core.projection().wait_until_shown(tip).await;
         shown.map_err(|error| error.of_change(false))?;
     }
-    let Passed {
-        mut now,
-        more,
-        held,
-    } = Box::pin(Gate::of(core).pass(cause, payloads)).await?;
-    now.retain(|payload| !payload.is_empty());
-    now.extend(more);
-    Ok((submit(core, now).await?, held))
-}
-
-/// Gives edits that have passed the gate to the node, and waits until the view shows them, decided or pending.
-async fn submit(core: &Core, payloads: Vec<Bytes>) -> Result<Sent> {
     let receipt: Receipt = core
         .node()
         .submit(payloads)
@@ -173,6 +145,5 @@ async fn submit(core: &Core, payloads: Vec<Bytes>) -> Result<Sent> {
 pub async fn record_settings(core: &Core, change: SettingsChange) -> Result<CommitState> {
     let edit = LibraryEdit::Settings(change.checked()?);
     let payloads = vec![edit.encode_on(edit_context())];
-    let (sent, _) = send_for(core, &Cause::Person(Share::Unspecified), payloads).await?;
-    Ok(sent.settled)
+    Ok(send(core, payloads).await?.settled)
 }

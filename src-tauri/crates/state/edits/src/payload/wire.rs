@@ -13,6 +13,7 @@ mod guess;
 mod held;
 mod paused_access;
 mod place;
+mod publication;
 mod reread;
 mod settings;
 mod taken;
@@ -65,7 +66,7 @@ pub enum DecodeError {
     /// The id of a held change has another length.
     #[error("the id of a held change is not 8 bytes long")]
     HeldId,
-    /// The id of a link in a cloud has another length.
+    /// The id of a link has another length.
     #[error("the id of a link is not 8 bytes long")]
     CloudLinkId,
     /// A device's id has the wrong length.
@@ -226,6 +227,7 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
         LibraryEdit::AccessPaused(paused) => paused_access::paused_to_wire(paused),
         LibraryEdit::AccessResumed(hashes) => paused_access::resumed_to_wire(hashes),
         LibraryEdit::CloudLink(id, step) => cloud_link::to_wire(*id, step),
+        LibraryEdit::Publication(edit) => publication::to_wire(edit),
         LibraryEdit::Nothing => proto::library_edit::Edit::Nothing(proto::Nothing {}),
         LibraryEdit::Supports(level) => {
             proto::library_edit::Edit::FeaturesSupported(proto::FeaturesSupported { level: *level })
@@ -297,6 +299,7 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
         proto::library_edit::Edit::AccessPaused(all) => paused_access::paused_from_wire(&all)?,
         proto::library_edit::Edit::AccessResumed(all) => paused_access::resumed_from_wire(&all)?,
         proto::library_edit::Edit::CloudLinkChanged(change) => cloud_link::from_wire(change)?,
+        proto::library_edit::Edit::LinkPublished(edit) => publication::from_wire(edit)?,
         proto::library_edit::Edit::PlaceChanged(change) => place::from_wire(change)?,
         proto::library_edit::Edit::LabelMade(made) => change::made_from_wire(&made)?,
         proto::library_edit::Edit::LabelMoved(moved) => change::moved_from_wire(&moved)?,

@@ -61,6 +61,15 @@ pub struct NamedToken {
     pub created_ms: i64,
     /// When it expires, in Unix milliseconds; `None`: never.
     pub expires_ms: Option<i64>,
+    /// Whether the ledger has an edit from after that time. Only the catalogue sets this.
+    pub has_expired: bool,
+}
+
+impl NamedToken {
+    /// Whether its time is over, by this clock or by an earlier one.
+    pub fn is_expired(&self, now_ms: i64) -> bool {
+        self.has_expired || self.expires_ms.is_some_and(|end| end <= now_ms)
+    }
 }
 
 /// Whether a token can have this name.

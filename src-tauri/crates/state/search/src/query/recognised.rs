@@ -1,6 +1,6 @@
 //! Puts what was recognised in pictures into a query. That is not in the index, so the caller names the photos.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use kinfolio_catalog::FileHash;
 
@@ -207,16 +207,6 @@ impl Query {
         kinds
     }
 
-    /// Lets [`Query::recognise`] treat files that are about to be added like the files whose findings they will get.
-    /// The map leads from the known file to the new one.
-    #[must_use]
-    pub fn with_new_versions(self, new_versions: BTreeMap<FileHash, FileHash>) -> Query {
-        Query {
-            new_versions,
-            ..self
-        }
-    }
-
     /// The query for those of these photos that it finds, with their order as the relevance.
     #[must_use]
     pub fn among(&self, photos: Vec<FileHash>) -> Query {
@@ -293,12 +283,7 @@ impl Node {
         // Leaving a person out always leaves out their videos.
         let with_videos = has_forms || is_excluding;
         let mut ask = |asked: Asked<'_>| -> Result<_, E> {
-            let is_about_findings = !matches!(asked, Asked::Unanalysed);
             let mut photos = find(asked)?;
-            if is_about_findings {
-                let new_versions = photos.iter().filter_map(|id| query.new_versions.get(id));
-                photos.extend(Vec::from_iter(new_versions.copied()));
-            }
             if is_excluding && !query.of_whole_photos {
                 photos.extend(find(Asked::Parts(&photos))?);
             }

@@ -148,7 +148,7 @@ async fn send_archive(ingest: &Ingest, origin: &Origin, archive: Bytes) {
         .receive(ingest, "a.zip", stream::iter([Ok(archive)]))
         .await
         .unwrap();
-    let id = archives.start(ingest, origin.clone(), false).unwrap().id;
+    let id = archives.start(ingest, origin.clone()).unwrap().id;
     ingest
         .state
         .imports

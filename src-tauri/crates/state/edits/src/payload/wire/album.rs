@@ -70,6 +70,7 @@ pub(super) fn from_wire(
             Some(Link {
                 created_ms: link.created_ms,
                 expires_ms: link.expires_ms,
+                has_expired: false,
                 password_hash: link.password_hash,
                 uploads: link.uploads,
                 originals: link.originals,

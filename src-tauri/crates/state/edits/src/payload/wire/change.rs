@@ -83,7 +83,7 @@ fn mark_from_wire(mark: proto::FaceMark) -> Result<FaceMark, DecodeError> {
     })
 }
 
-fn adjustments_to_wire(
+pub(super) fn adjustments_to_wire(
     Adjustments {
         turns,
         tilt,
@@ -114,7 +114,7 @@ fn adjustments_to_wire(
     }
 }
 
-fn adjustments_from_wire(wire: &proto::Adjustments) -> Result<Adjustments, ChangeError> {
+pub(super) fn adjustments_from_wire(wire: &proto::Adjustments) -> Result<Adjustments, ChangeError> {
     let edge = |edge: u32| edge.try_into().map_err(|_| AdjustmentsError::Crop);
     let level = |level: u32| level.try_into().map_err(|_| AdjustmentsError::Tone);
     let amount = |amount: i32| amount.try_into().map_err(|_| AdjustmentsError::Amount);

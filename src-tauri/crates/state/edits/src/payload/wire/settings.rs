@@ -106,6 +106,7 @@ fn token_from_wire(
         name: token.name,
         scope,
         created_ms: token.created_ms,
+        has_expired: false,
         expires_ms: token.expires_ms,
     };
     Ok((hash, Some(token)))
