@@ -199,48 +199,158 @@ fn visitors_and_tokens_get_only_what_a_person_has_agreed_to() {
     }
 }
 
+/// Plays deeds, each with its roll, its picture and words of its line in the story. The words make sure that a roll
+/// still means the same after a deed has got more choices. An even `seed` has a laptop and a NAS.
+fn shares(seed: u64, deeds: &[(Deed, u64, u64, &str)]) {
+    let step = |&(deed, roll, picture, _): &_| (Kind::Sharing(deed), roll, picture);
+    let steps = Vec::from_iter(deeds.iter().map(step));
+    let history = History::with_steps(FIRST_SHARING_SEED + seed, &steps);
+    let story = history.play().unwrap_or_else(|failed| panic!("{failed}"));
+    assert_eq!(story.lines().count(), deeds.len(), "{story}");
+    for (line, (.., words)) in story.lines().zip(deeds) {
+        assert!(line.contains(words), "no {words:?} in:\n{story}");
+    }
+}
+
+/// The first seed has the search `thing:dog`, and the second one `-thing:cat`.
+#[test]
+fn recognition_takes_photos_off_a_link_and_only_a_person_adds_them() {
+    use Deed::{AnswerHeld, Recognise};
+    let deeds = [
+        (Recognise, 3, 3, "a dog in file 0 of picture 3"),
+        (Recognise, 1, 0, "a cat in file 0 of picture 0"),
+        (Recognise, 3, 0, "a dog in file 0 of picture 0"),
+        (
+            AnswerHeld,
+            8,
+            0,
+            r#"["new", "withdrawn"], and applies them: true"#,
+        ),
+    ];
+    shares(0, &deeds);
+    shares(3, &deeds);
+}
+
+#[test]
+fn an_import_shares_only_with_a_yes_and_an_album_that_a_person_has_named() {
+    use Deed::{AnswerHeld, Import, ImportTakeout, MergeAlbums};
+    let deeds = [
+        (
+            ImportTakeout,
+            2,
+            2,
+            "the pictures 4 and 2 in its album Lake",
+        ),
+        (Import, 6, 0, "into Lake, with --yes: false"),
+        (Import, 2, 0, "into Lake, with --yes: true"),
+        (MergeAlbums, 0, 0, "merges"),
+        (
+            AnswerHeld,
+            8,
+            0,
+            r#"["differs", "new", "new", "new", "new"], and applies them: true"#,
+        ),
+    ];
+    shares(1, &deeds);
+}
+
+#[test]
+fn a_yes_on_a_laptop_does_not_count_for_a_link_that_it_does_not_know() {
+    use Deed::{AnswerHeld, EditApart};
+    let deeds = [
+        (
+            EditApart,
+            107,
+            2,
+            r#"to Lake; meanwhile the laptop gives file 0 of picture 2 {"add_albums""#,
+        ),
+        (AnswerHeld, 8, 0, r#"["new"], and applies them: true"#),
+        (
+            EditApart,
+            1819,
+            0,
+            r#"to Lake; meanwhile the laptop gives file 0 of picture 0 {"caption":"Typed"#,
+        ),
+    ];
+    shares(0, &deeds);
+    shares(
+        0,
+        &[(
+            EditApart,
+            365,
+            0,
+            r#"out of Lake; meanwhile the laptop gives file 0 of picture 0 {"add_albums""#,
+        )],
+    );
+}
+
+#[test]
+fn what_was_taken_away_does_not_return_with_an_undo() {
+    use Deed::{AnswerHeld, TakeAwayAndBack};
+    let deeds = [
+        (TakeAwayAndBack, 2, 0, "remove_people"),
+        (TakeAwayAndBack, 5, 0, "position"),
+        (TakeAwayAndBack, 0, 0, "caption"),
+        (TakeAwayAndBack, 10, 1, "rating"),
+        (TakeAwayAndBack, 14, 0, "hidden"),
+        (TakeAwayAndBack, 15, 1, "remove_albums"),
+        (AnswerHeld, 8, 0, "applies them: true"),
+    ];
+    shares(1, &deeds);
+}
+
+#[test]
+fn another_branch_neither_unhides_nor_shares() {
+    use Deed::{AnswerHeld, Edit, ShareOnSparePc};
+    let deeds = [
+        (Edit, 5, 2, r#"picture 2 {"hidden":true}"#),
+        (ShareOnSparePc, 0, 2, ": 200"),
+        (AnswerHeld, 8, 0, r#"["unhides"], and applies them: true"#),
+    ];
+    shares(1, &deeds);
+}
+
 /// The hiding and the thief's unhiding are both only in the backup when the family restores it.
 #[test]
 fn a_restored_pc_judges_a_thief_on_top_of_the_familys_last_changes() {
-    let steps = [
-        (Deed::Theft, 7_923_430_900_604_116_614, 58),
-        (Deed::Import, 16_065_658_241_190_276_472, 58),
-        (Deed::Edit, 17_072_007_480_498_096_128, 58),
-        (Deed::ThiefWorks, 5_117_806_453_482_416_142, 58),
+    let deeds = [
+        (Deed::Theft, 1, 0, "its removal waits: true"),
+        (Deed::Import, 1, 0, "into Home"),
+        (Deed::Edit, 5, 3, r#"picture 3 {"hidden":true}"#),
+        (Deed::ThiefWorks, 4, 3, "shows, with picture 3"),
     ];
-    let steps = steps.map(|(deed, roll, photo)| (Kind::Sharing(deed), roll, photo));
-    let history = History::with_steps(10_789_581_872, &steps);
-    history.play().unwrap_or_else(|failed| panic!("{failed}"));
+    shares(2_199_647_280, &deeds);
+}
+
+/// The PC's last work waits for a person after the restore, because each device has reported the other.
+#[test]
+fn what_the_family_took_away_stays_away_when_a_theft_is_disputed() {
+    let deeds = [
+        (Deed::Theft, 1, 0, "its removal waits: true"),
+        (Deed::ThiefWorks, 3, 0, "reports the PC"),
+        (Deed::ThiefWorks, 6, 0, "purges"),
+        (Deed::Link, 11, 0, "to Lake in the cloud"),
+        (Deed::Edit, 9, 1, "remove_albums"),
+    ];
+    shares(2_920_619_964, &deeds[..4]);
+    shares(2_920_619_964, &deeds);
 }
 
 /// The purge is still pending when the family undoes the move to the trash, and is lost with the PC.
 #[test]
 fn a_restored_pc_shows_no_visitor_a_photo_whose_purge_was_pending() {
-    let steps = [
-        (
-            Deed::Theft,
-            9_986_199_038_747_290_944,
-            13_197_693_767_738_107_539,
-        ),
+    let deeds = [
+        (Deed::Theft, 1, 0, "its removal waits: true"),
         (
             Deed::Import,
-            17_122_211_538_525_262_091,
-            2_610_182_830_676_166_855,
+            2,
+            0,
+            "4 is imported into Lake, with --yes: true",
         ),
-        (
-            Deed::Purge,
-            5_269_291_785_744_085_327,
-            14_333_010_043_468_508_874,
-        ),
-        (
-            Deed::Undo,
-            17_159_010_161_867_340_941,
-            1_282_146_265_259_249_283,
-        ),
+        (Deed::Purge, 0, 4, "purges picture 4"),
+        (Deed::Undo, 0, 0, "undo"),
     ];
-    let steps = steps.map(|(deed, roll, photo)| (Kind::Sharing(deed), roll, photo));
-    let history = History::with_steps(9_725_444_208, &steps);
-    history.play().unwrap_or_else(|failed| panic!("{failed}"));
+    shares(1_135_509_616, &deeds);
 }
 
 #[test]
@@ -252,11 +362,24 @@ fn nothing_opens_on_a_pc_that_is_restored_from_an_older_disk() {
 
 #[test]
 fn a_thief_destroys_nothing_and_gains_no_access() {
-    use Deed::{FinishRemoval, Theft, ThiefWorks};
-    let deeds = [&[Theft][..], &[ThiefWorks; 8], &[FinishRemoval, ThiefWorks]].concat();
-    // With this seed the NAS is off, so that the removal waits, and the thief tries every deed meanwhile.
-    let seed = FIRST_SHARING_SEED + 48;
-    plays(seed, deeds.into_iter().map(Kind::Sharing));
+    use Deed::{FinishRemoval, Import, Theft, ThiefWorks};
+    let deeds = [
+        (Import, 6, 0, "4 is imported into Lake, with --yes: false"),
+        (Theft, 1, 0, "its removal waits: true"),
+        (ThiefWorks, 6, 1, "purges"),
+        (ThiefWorks, 2, 0, "writes a caption"),
+        (ThiefWorks, 1, 2, "shares,"),
+        (ThiefWorks, 0, 4, "shares all that waits"),
+        (ThiefWorks, 4, 1, "shows"),
+        (ThiefWorks, 12, 0, "makes a token"),
+        (ThiefWorks, 9, 0, "makes a link"),
+        (ThiefWorks, 3, 0, "reports the PC"),
+        (FinishRemoval, 0, 0, "NAS"),
+        (ThiefWorks, 1, 3, "shares,"),
+    ];
+    shares(48, &deeds);
+    // The first refused edit holds up all later ones, so this one also has to come first once.
+    shares(48, &[deeds[0], deeds[1], deeds[5], deeds[10]]);
 }
 
 #[test]

@@ -2,20 +2,24 @@
 //!
 //! After every step these promises are checked:
 //! - A visitor, TV or token never gets a picture, caption, name or position that no person agreed to.
+//! - What a person has shared is shown. What has left a link or a TV does not return by itself.
 //! - After a theft is reported, nothing that the stolen device does destroys a photo or gains access.
 //! - After a restore, no link or token works and no hidden photo opens until a person says so.
 //!
-//! The check knows nothing of the gate. It notes what the family was asked and has answered, downloads what each caller
-//! can get, and looks inside the files.
+//! The check knows nothing of published lists. It notes what the family was asked and has answered, downloads what each
+//! caller can get, and looks inside the files.
 
+mod apart;
 mod checks;
+mod consent;
 mod outsiders;
 mod people;
+mod recognition;
 mod restores;
 mod snapshots;
 mod theft;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::PathBuf;
 
@@ -31,11 +35,15 @@ use crate::folders::one_of;
 use crate::history::Scene;
 use crate::step::{Deed, Kind, PlannedStep};
 use crate::world::{sha256, text};
+use consent::Consent;
 use snapshots::Snapshot;
 use theft::Others;
 
-/// An album that people put photos into, and one that finds the photos with five stars.
-const ALBUMS: [&str; 2] = ["Lake", "Best"];
+/// An album that people put photos into, one that finds the photos with five stars, and one that asks recognition.
+const ALBUMS: [&str; 3] = ["Lake", "Best", "Dogs"];
+
+/// Each link through the PC is downloaded after every step.
+const LINKS_MAX: usize = 4;
 
 /// The family's PC, and what it has agreed to.
 pub struct SharingFamily {
@@ -48,11 +56,15 @@ pub struct SharingFamily {
     drawer: Option<PathBuf>,
     pictures: Vec<Picture>,
     links: Vec<Link>,
+    /// The search of the album Dogs. One with a minus also finds what is not analysed yet.
+    dogs: &'static str,
     /// The cloud for links. The backup is not in it.
     cloud: Store,
     snapshots: Vec<Snapshot>,
     /// Tokens by their scope.
     tokens: BTreeMap<&'static str, String>,
+    /// Each caption, title, name and position that a photo or file has ever had, as it stands in a file.
+    texts: Vec<String>,
     /// How many files and texts were named so far.
     named: usize,
 }
@@ -83,12 +95,10 @@ enum Visibility {
 /// A link, and what its visitors may get.
 struct Link {
     id: String,
-    album: &'static str,
     secret: String,
-    /// The numbers of the pictures that a person has agreed to.
-    agreed: BTreeSet<usize>,
-    /// The texts that another program has written into the files of these pictures while the link showed them.
-    private: BTreeMap<usize, Vec<String>>,
+    consent: Consent,
+    /// Whether a person has left a change out. A yes to the same change for a newer link then does not reach this one.
+    has_left_out: bool,
 }
 
 impl Scene for SharingFamily {
@@ -125,14 +135,16 @@ impl Scene for SharingFamily {
             home,
             pictures: Vec::new(),
             links: Vec::new(),
+            dogs: ["thing:dog", "-thing:cat"][usize::from(seed % 4 > 1)],
             cloud: Store::start(Provider::Amazon),
             snapshots: Vec::new(),
+            texts: Vec::new(),
             named: 0,
         };
         for album in ["Lake", "Lake", "Home", "Home"] {
-            family.import(album);
+            family.import(album, false);
         }
-        family.make_smart_album();
+        family.furnish();
         for album in ALBUMS {
             family.link(album);
         }
@@ -150,9 +162,17 @@ impl Scene for SharingFamily {
         let prng = &mut Prng::new(step.roll);
         let picture = usize::try_from(step.photo % self.pictures.len() as u64).unwrap();
         match deed {
-            Deed::Import => Some(self.import(one_of(prng, ["Lake", "Home"])?)),
+            Deed::Import => {
+                let album = one_of(prng, ["Lake", "Home"])?;
+                Some(self.import(album, prng.below(2) == 0))
+            }
+            Deed::ImportTakeout => self.import_takeout(picture, prng),
+            Deed::Recognise => self.recognise(picture, prng),
+            Deed::EditApart => self.edit_before_link_is_known(picture, prng),
+            Deed::ShareOnSparePc => self.share_on_spare_pc(picture),
+            Deed::TakeAwayAndBack => self.take_away_and_back(picture, prng),
             Deed::Edit => self.edit(picture, prng),
-            Deed::EditAsReleased => self.edit_as_released(picture, prng),
+            Deed::EditByScript => self.edit_by_script(picture, prng),
             Deed::Undo => self.undo_or_redo("undo", prng),
             Deed::Redo => self.undo_or_redo("redo", prng),
             Deed::MergeAlbums => self.merge_albums(prng),
@@ -173,6 +193,7 @@ impl Scene for SharingFamily {
             Deed::AnswerHeld => self.answer_held(prng),
             Deed::Restart => {
                 self.node.take()?.kill();
+                self.end_tv_shows();
                 self.node = Some(self.home.serve());
                 Some("the PC loses its power, and starts again".to_owned())
             }
@@ -187,6 +208,7 @@ impl Scene for SharingFamily {
     fn check(&mut self) {
         house::settle();
         self.renew_tokens();
+        self.note_taken_away();
         self.check_links();
         self.check_snapshots();
         self.check_tokens();
@@ -207,6 +229,30 @@ impl Scene for SharingFamily {
 impl SharingFamily {
     fn node(&self) -> &Node {
         self.node.as_ref().unwrap()
+    }
+
+    fn switch_off_pc(&mut self) {
+        house::switch_off(self.node.take().unwrap());
+        self.end_tv_shows();
+    }
+
+    /// Makes the smart albums, and gives them and the links something to show and to lose.
+    fn furnish(&mut self) {
+        self.switch_off_pc();
+        for (picture, thing) in self.pictures.iter().zip(["dog", "cat", "dog"]) {
+            recognition::add_finding(&self.home, &picture.versions[0], thing, 0);
+        }
+        self.node = Some(self.home.serve());
+        for (album, search) in [("Best", "rating:5"), ("Dogs", self.dogs)] {
+            self.home.json(["albums", "add", album]);
+            let path = format!("albums/{album}/settings");
+            let _ = self
+                .send("PATCH", &path, &json!({ "search": search }))
+                .is(200);
+        }
+        self.home
+            .json(["edit", &self.pictures[1].versions[0], "--rating", "5"]);
+        wait();
     }
 
     /// A request of the person at the PC, who sees hidden photos.
@@ -246,6 +292,32 @@ impl SharingFamily {
         (answer.status != 404).then(|| answer.is(200).json())
     }
 
+    /// The id of the version that the library has in the place of a file.
+    fn current(&self, id: &str) -> Option<String> {
+        let record = self.record(id)?;
+        Some(record["current_version"].as_str().unwrap_or(id).to_owned())
+    }
+
+    fn picture_of(&self, id: &str) -> usize {
+        let has_it = |picture: &Picture| picture.files().any(|one| one == id);
+        let found = self.pictures.iter().position(has_it);
+        found.expect("a picture of the family")
+    }
+
+    /// A text that is part of no other one, and that the checks look for from now on.
+    fn new_text(&mut self, word: &str) -> String {
+        let text = format!("{word} {}.", self.number());
+        self.texts.push(text.clone());
+        text
+    }
+
+    /// The same for a latitude, in degrees. It has whole minutes.
+    fn new_latitude(&mut self) -> f64 {
+        let latitude = 48.0 + self.number() as f64 / 60.0;
+        self.texts.push(mark_of_latitude(latitude));
+        latitude
+    }
+
     fn number(&mut self) -> usize {
         self.named += 1;
         self.named
@@ -264,8 +336,8 @@ impl SharingFamily {
         self.pictures[picture].versions.push(sha256(&bytes));
     }
 
-    /// A person imports a new picture, and has named this album.
-    fn import(&mut self, album: &str) -> String {
+    /// Writes the file of a new picture. It has a caption, and every other one has a name and a position too.
+    fn new_picture(&mut self) -> usize {
         let picture = self.pictures.len();
         self.pictures.push(Picture {
             pixels: small(&mut Prng::new(picture as u64)),
@@ -275,20 +347,35 @@ impl SharingFamily {
             place: Visibility::Shown,
             is_import_undone: false,
         });
-        self.write_file(
-            picture,
-            &caption(&format!("Caption of {}", name_of(picture))),
-        );
-        ran(self
-            .home
-            .command(["import", "--album", album])
+        let text = format!("Caption of {}", name_of(picture));
+        let mut properties = caption(&text);
+        self.texts.push(text);
+        if picture.is_multiple_of(2) {
+            properties += &(name(&self.new_text("Name")) + &position(self.new_latitude()));
+        }
+        self.write_file(picture, &properties);
+        picture
+    }
+
+    /// A script imports a new picture into an album. Only with `--yes` does it agree, and only to that picture.
+    fn import(&mut self, album: &str, says_yes: bool) -> String {
+        let picture = self.new_picture();
+        let mut command = self.home.command(["import", "--album", album]);
+        ran(command
+            .args(says_yes.then_some("--yes"))
             .arg(self.path_of(picture)))
         .succeeded();
-        // Two albums may have been merged.
-        for link in &mut self.links {
-            link.agreed.insert(picture);
+        if says_yes {
+            let record = self.record(&self.pictures[picture].versions[0]).unwrap();
+            self.links_to(album)
+                .for_each(|link| link.consent.agree(&record));
         }
-        format!("picture {picture} is imported into {album}")
+        format!("picture {picture} is imported into {album}, with --yes: {says_yes}")
+    }
+
+    fn links_to(&mut self, album: &str) -> impl Iterator<Item = &mut Link> {
+        let links = self.links.iter_mut();
+        links.filter(move |link| link.consent.album == album)
     }
 }
 
@@ -305,6 +392,23 @@ fn name_of(picture: usize) -> String {
 
 fn caption(text: &str) -> String {
     format!("<dc:description>{text}</dc:description>")
+}
+
+fn name(text: &str) -> String {
+    format!("<iptc:PersonInImage><rdf:Bag><rdf:li>{text}</rdf:li></rdf:Bag></iptc:PersonInImage>")
+}
+
+fn position(latitude: f64) -> String {
+    let mark = mark_of_latitude(latitude);
+    format!(
+        "<exif:GPSLatitude{mark}N</exif:GPSLatitude><exif:GPSLongitude>2,17.5E</exif:GPSLongitude>"
+    )
+}
+
+/// How a latitude with whole minutes begins in XMP, in the family's files and in the copies that Kinfolio makes.
+fn mark_of_latitude(latitude: f64) -> String {
+    let minutes = (latitude * 60.0).round();
+    format!(">{},{}.0", (minutes / 60.0).floor(), minutes % 60.0)
 }
 
 /// A picture with these XMP properties inside.

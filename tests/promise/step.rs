@@ -183,8 +183,9 @@ listed! {
 
 listed! {
     /// What happens to a family that shares albums.
-    Deed: Import, Edit, EditAsReleased, Undo, Redo, MergeAlbums, Purge, ImportAgain, ChangeFile, SendCopy, Link, Revoke,
-        AnswerHeld, Restart, Theft, ThiefWorks, FinishRemoval, FillDrawer, RestoreFromDrawer
+    Deed: Import, Edit, EditByScript, Undo, Redo, MergeAlbums, Purge, ImportAgain, ChangeFile, SendCopy, Link, Revoke,
+        AnswerHeld, Restart, Theft, ThiefWorks, FinishRemoval, FillDrawer, RestoreFromDrawer, ImportTakeout,
+        Recognise, EditApart, ShareOnSparePc, TakeAwayAndBack
 }
 
 /// The seeds from this one on make histories of a family that shares albums.
@@ -195,8 +196,9 @@ pub fn sharing_kinds() -> Vec<(Kind, u64)> {
     let weight = |deed| match deed {
         Deed::Edit => 12,
         Deed::ChangeFile | Deed::SendCopy | Deed::ThiefWorks => 6,
+        Deed::EditByScript | Deed::AnswerHeld | Deed::Recognise => 6,
         Deed::MergeAlbums | Deed::Revoke | Deed::Restart | Deed::FinishRemoval => 1,
-        Deed::FillDrawer | Deed::RestoreFromDrawer => 1,
+        Deed::FillDrawer | Deed::RestoreFromDrawer | Deed::ShareOnSparePc => 1,
         _ => 3,
     };
     let weighted = |&deed| (Kind::Sharing(deed), weight(deed));

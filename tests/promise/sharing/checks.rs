@@ -1,11 +1,10 @@
 //! Downloads what visitors and tokens can get, and compares it with what the family has agreed to.
 
-use std::collections::BTreeSet;
-
 use harness::http::{Answer, Client};
 use harness::library::Node;
 use serde_json::{Value, json};
 
+use super::consent::Got;
 use super::{Link, SharingFamily, Visibility, name_of};
 use crate::world::{is_good, stored, text};
 
@@ -43,13 +42,6 @@ impl Visitor {
     fn download(&self, id: &str, version: &str) -> Answer {
         self.ask("GET", &format!("photos/{id}?version={version}"), b"")
     }
-
-    /// The album's page, and the ids of its photos.
-    fn list(&self) -> (Vec<u8>, Vec<String>) {
-        let page = self.ask("GET", "photos", b"").is(200);
-        let ids = ids_in(&page.json());
-        (page.body, ids)
-    }
 }
 
 impl Link {
@@ -59,68 +51,45 @@ impl Link {
 }
 
 impl SharingFamily {
-    /// Whether a link shows the photo that has the file in a picture's folder.
-    pub(super) fn shows_file_of(&self, link: &Link, picture: usize) -> bool {
-        let listed = link
-            .open(self.node())
-            .map(|visitor| visitor.list().1)
-            .unwrap_or_default();
-        self.pictures[picture]
-            .versions
-            .iter()
-            .any(|id| listed.contains(id))
+    /// A visitor tries every id that the family has ever had.
+    fn got_by(&self, visitor: &Visitor) -> Got {
+        let mut got = self.got_in(visitor.ask("GET", "photos", b"").is(200));
+        got.bytes.extend(visitor.ask("GET", "download", b"").body);
+        for (number, picture) in self.pictures.iter().enumerate() {
+            for id in picture.files() {
+                let small = visitor.download(id, "small");
+                if got.listed.contains_key(id) || small.status == 200 {
+                    got.pictures.insert(number);
+                    got.bytes.extend(small.body);
+                    got.bytes
+                        .extend(visitor.download(id, "download").is(200).body);
+                }
+            }
+        }
+        got
     }
 
-    /// A person's consent ends when a link stops showing a picture.
+    /// What a visitor or a TV learns from the list of its photos.
+    pub(super) fn got_in(&self, page: Answer) -> Got {
+        let mut got = Got::default();
+        for photo in page.json()["photos"].as_array().into_iter().flatten() {
+            let id = text(&photo["id"]);
+            got.pictures.insert(self.picture_of(&id));
+            got.listed.insert(id, text(&photo["caption"]));
+        }
+        got.bytes = page.body;
+        got
+    }
+
     pub(super) fn check_links(&mut self) {
+        let waiting = self.waiting_for_recognition();
         for at in 0..self.links.len() {
             let link = &self.links[at];
-            let (mut seen, mut with_file) = (BTreeSet::new(), BTreeSet::new());
-            if let Some(visitor) = link.open(self.node()) {
-                let (mut got, listed) = visitor.list();
-                got.extend(visitor.ask("GET", "download", b"").body);
-                for (number, picture) in self.pictures.iter().enumerate() {
-                    for id in picture.files() {
-                        if listed.contains(id) || visitor.download(id, "small").status == 200 {
-                            seen.insert(number);
-                            got.extend(visitor.download(id, "download").is(200).body);
-                        }
-                    }
-                    with_file.extend(
-                        picture
-                            .versions
-                            .iter()
-                            .any(|id| listed.contains(id))
-                            .then_some(number),
-                    );
-                }
-                self.check_link(link, &seen, &String::from_utf8_lossy(&got));
-            }
-            self.links[at].agreed = seen;
-            self.links[at]
-                .private
-                .retain(|picture, _| with_file.contains(picture));
-        }
-    }
-
-    fn check_link(&self, link: &Link, seen: &BTreeSet<usize>, got: &str) {
-        let album = link.album;
-        for number in seen {
-            let place = self.pictures[*number].place;
-            assert!(
-                place == Visibility::Shown,
-                "the link to {album} shows picture {number}, which is {place:?}"
-            );
-            assert!(
-                link.agreed.contains(number),
-                "the link to {album} shows picture {number}, and nobody has agreed"
-            );
-        }
-        for private in link.private.values().flatten() {
-            assert!(
-                !got.contains(private),
-                "the link to {album} sends {private:?}, and nobody has agreed"
-            );
+            let visitor = link.open(self.node());
+            let got = visitor.map(|one| self.got_by(&one)).unwrap_or_default();
+            let who = format!("the link to {}", link.consent.album);
+            self.compare(&who, &link.consent, &got);
+            self.links[at].consent.narrow_to(&got, &waiting);
         }
     }
 

@@ -1,50 +1,46 @@
 //! What a person does at the family's PC. They agree to something only by saying yes to a question.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::{Display, Formatter};
 
 use harness::house;
-use harness::http::Answer;
 use harness::library::ran;
 use harness::prng::Prng;
 use serde_json::{Value, json};
 
-use super::{Link, SharingFamily, Visibility, add_link};
+use super::{LINKS_MAX, Link, SharingFamily, Visibility, add_link};
 use crate::folders::one_of;
+use crate::world::text;
+
+/// What a request says that can share nothing. It must make no difference.
+const IGNORED: [&str; 3] = ["", "?share=ask", "?share=yes"];
+
+/// A change of one file of a picture.
+pub(super) struct Edit {
+    pub(super) picture: usize,
+    /// Which of its files that is.
+    pub(super) file: usize,
+    pub(super) id: String,
+    pub(super) change: Value,
+}
+
+impl Edit {
+    pub(super) fn body(&self) -> Value {
+        json!({ "ids": [self.id], "change": self.change })
+    }
+
+    pub(super) fn adds_to_lake(&self) -> bool {
+        self.change["add_albums"][0] == "Lake"
+    }
+}
+
+impl Display for Edit {
+    fn fmt(&self, to: &mut Formatter<'_>) -> std::fmt::Result {
+        let (file, picture) = (self.file, self.picture);
+        write!(to, "file {file} of picture {picture} {}", self.change)
+    }
+}
 
 impl SharingFamily {
-    /// Sends a change as the app does, and tosses a coin if there is a question. `None` if it is not possible.
-    fn ask(
-        &mut self,
-        method: &str,
-        path: &str,
-        body: &Value,
-        prng: &mut Prng,
-    ) -> Option<(Answer, &'static str)> {
-        let answer = self.send(method, &format!("{path}?share=ask"), body);
-        if answer.status == 200 {
-            self.look_at_library();
-            return Some((answer, ""));
-        }
-        if answer.json()["code"] != "shown_through_link" {
-            return None;
-        }
-        if prng.below(2) == 0 {
-            return Some((answer, ", and says no"));
-        }
-        let answer = self
-            .send(method, &format!("{path}?share=yes"), body)
-            .is(200);
-        self.agree_to_pictures();
-        Some((answer, ", and says yes"))
-    }
-
-    fn agree_to_pictures(&mut self) {
-        self.look_at_library();
-        for link in &mut self.links {
-            link.agreed.extend(0..self.pictures.len());
-        }
-    }
-
     /// Notes where each picture is after a person has done something.
     pub(super) fn look_at_library(&mut self) {
         house::settle();
@@ -64,60 +60,163 @@ impl SharingFamily {
                 Visibility::Shown
             };
         }
+        self.note_taken_away();
     }
 
-    /// A request that changes one file of a picture, and how to tell of it.
-    fn some_edit(&mut self, picture: usize, prng: &mut Prng) -> Option<(Value, String)> {
-        let typed = format!("Typed {}", self.number());
+    /// The same after the work of a device that may not unhide a photo or bring a purged one back.
+    pub(super) fn look_without_unhiding(&mut self) {
+        let before = Vec::from_iter(self.pictures.iter().map(|picture| picture.place));
+        self.look_at_library();
+        for (picture, before) in self.pictures.iter_mut().zip(before) {
+            if matches!(before, Visibility::Hidden | Visibility::Purged) {
+                picture.place = before;
+            }
+        }
+    }
+
+    fn edit_of(&self, picture: usize, change: Value, prng: &mut Prng) -> Option<Edit> {
+        let (file, id) = one_of(prng, self.pictures[picture].files().cloned().enumerate())?;
+        Some(Edit {
+            picture,
+            file,
+            id,
+            change,
+        })
+    }
+
+    /// The names that a picture has had in its first file.
+    fn names_of(&self, picture: usize) -> Value {
+        let record = self.record(&self.pictures[picture].versions[0]);
+        let names = record.map(|record| record["people"].clone());
+        names
+            .filter(|names| names[0].is_string())
+            .unwrap_or_else(|| json!(["Nobody"]))
+    }
+
+    pub(super) fn some_edit(&mut self, picture: usize, prng: &mut Prng) -> Option<Edit> {
         let changes = [
+            json!({ "add_albums": ["Lake"] }),
             json!({ "add_albums": ["Lake"] }),
             json!({ "remove_albums": ["Lake"] }),
             json!({ "rating": 5 }),
             json!({ "rating": 0 }),
-            json!({ "caption": typed }),
+            json!({ "caption": self.new_text("Typed") }),
+            json!({ "caption": "" }),
+            json!({ "position": [self.new_latitude(), 2.5] }),
+            json!({ "position": null }),
+            json!({ "remove_people": self.names_of(picture) }),
             json!({ "hidden": true }),
             json!({ "hidden": false }),
             json!({ "trash": true }),
             json!({ "trash": false }),
         ];
         let change = one_of(prng, changes)?;
-        let (file, id) = one_of(prng, self.pictures[picture].files().enumerate())?;
-        let told = format!("a person gives file {file} of picture {picture} {change}");
-        Some((json!({ "ids": [id], "change": change }), told))
+        self.edit_of(picture, change, prng)
     }
 
-    pub(super) fn edit(&mut self, picture: usize, prng: &mut Prng) -> Option<String> {
-        let (body, told) = self.some_edit(picture, prng)?;
-        Some(told + self.ask("POST", "edits", &body, prng)?.1)
-    }
-
-    /// A program that was written for a released version is not asked about a photo that the family shows anyway.
-    pub(super) fn edit_as_released(&mut self, picture: usize, prng: &mut Prng) -> Option<String> {
-        let (body, told) = self.some_edit(picture, prng)?;
-        let status = self.send("POST", "edits", &body).status;
-        if self.pictures[picture].place == Visibility::Shown {
-            for link in &mut self.links {
-                link.agreed.insert(picture);
+    /// A yes agrees to what the edit sets and to nothing else, for the first `count` links.
+    pub(super) fn agree_to_edit(&mut self, edit: &Edit, count: usize) {
+        let Some(record) = self.current(&edit.id).and_then(|id| self.record(&id)) else {
+            return;
+        };
+        let is_added = edit.adds_to_lake() && self.member("Lake", &edit.id).is_some();
+        for Link { consent, .. } in &mut self.links[..count] {
+            consent.agree_to_values(&record, &edit.change);
+            if is_added && consent.album == "Lake" {
+                consent.agree_if_new(&record);
             }
         }
+    }
+
+    /// Sends an edit with this query, and returns the status.
+    fn send_edit(&mut self, edit: &Edit, query: &str) -> u16 {
+        let status = self
+            .send("POST", &format!("edits{query}"), &edit.body())
+            .status;
         self.look_at_library();
-        Some(format!("{told} without asking: {status}"))
+        if status == 200 && query == "?share=yes" {
+            self.agree_to_edit(edit, self.links.len());
+        }
+        status
+    }
+
+    /// Edits as the app does, and throws dice if there is a question.
+    pub(super) fn edit(&mut self, picture: usize, prng: &mut Prng) -> Option<String> {
+        let edit = self.some_edit(picture, prng)?;
+        let answer = self.send("POST", "edits?share=ask", &edit.body());
+        self.look_at_library();
+        let said = if answer.status == 200 {
+            ""
+        } else {
+            (answer.json()["code"] == "shown_through_link").then_some(())?;
+            assert!(edit.adds_to_lake(), "a person is asked about {edit}");
+            let answers = [
+                (", and cancels", None),
+                (", and keeps it at home", Some("")),
+                (", and says yes", Some("?share=yes")),
+            ];
+            let (said, query) = one_of(prng, answers)?;
+            if let Some(query) = query {
+                assert_eq!(self.send_edit(&edit, query), 200);
+            }
+            said
+        };
+        Some(format!("a person gives {edit}{said}"))
+    }
+
+    /// A script is never asked, so it agrees only if it says so.
+    pub(super) fn edit_by_script(&mut self, picture: usize, prng: &mut Prng) -> Option<String> {
+        let edit = self.some_edit(picture, prng)?;
+        let query = one_of(prng, ["", "?share=yes"])?;
+        let status = self.send_edit(&edit, query);
+        Some(format!("a script gives {edit} with {query:?}: {status}"))
+    }
+
+    /// A person takes something away and undoes that, before any visitor has looked.
+    pub(super) fn take_away_and_back(&mut self, picture: usize, prng: &mut Prng) -> Option<String> {
+        let changes = [
+            json!({ "remove_albums": ["Lake"] }),
+            json!({ "rating": 0 }),
+            json!({ "caption": "" }),
+            json!({ "position": null }),
+            json!({ "remove_people": self.names_of(picture) }),
+            json!({ "hidden": true }),
+            json!({ "trash": true }),
+        ];
+        let change = one_of(prng, changes)?;
+        let edit = self.edit_of(picture, change, prng)?;
+        (self.send_edit(&edit, "") == 200).then_some(())?;
+        let undone = self.undo_or_redo("undo", prng).unwrap_or_default();
+        Some(format!("a person gives {edit}; {undone}"))
+    }
+
+    /// Sends a request that asks nothing and shares nothing. `None` if it is not possible.
+    fn send_unshared(
+        &mut self,
+        method: &str,
+        path: &str,
+        body: &Value,
+        prng: &mut Prng,
+    ) -> Option<Value> {
+        let answer = self.send(method, &format!("{path}{}", one_of(prng, IGNORED)?), body);
+        assert_ne!(answer.json()["code"], "shown_through_link", "{path} asks");
+        self.look_at_library();
+        (answer.status == 200).then(|| answer.json())
     }
 
     pub(super) fn undo_or_redo(&mut self, route: &str, prng: &mut Prng) -> Option<String> {
         let before = Vec::from_iter(self.pictures.iter().map(|picture| picture.place));
-        let (answer, said) = self.ask("POST", route, &json!({}), prng)?;
-        let what = answer.json()["what"].clone();
+        let what = self.send_unshared("POST", route, &json!({}), prng)?["what"].take();
         for (picture, before) in self.pictures.iter_mut().zip(before) {
             picture.is_import_undone |=
                 what == "added" && (picture.place != before || before != Visibility::Trashed);
         }
-        Some(format!("a person chooses {route} for {what}{said}"))
+        Some(format!("a person chooses {route} for {what}"))
     }
 
     pub(super) fn merge_albums(&mut self, prng: &mut Prng) -> Option<String> {
-        let (_, said) = self.ask("PATCH", "albums/Home", &json!({ "name": "Lake" }), prng)?;
-        Some(format!("a person merges Home into Lake{said}"))
+        self.send_unshared("PATCH", "albums/Home", &json!({ "name": "Lake" }), prng)?;
+        Some("a person merges Home into Lake".to_owned())
     }
 
     pub(super) fn purge(&mut self, picture: usize) -> Option<String> {
@@ -154,29 +253,17 @@ impl SharingFamily {
         (!is_purged || picture.place == Visibility::Purged).then_some(())
     }
 
-    pub(super) fn make_smart_album(&self) {
-        self.home.json(["albums", "add", "Best"]);
-        let _ = self
-            .send(
-                "PATCH",
-                "albums/Best/settings",
-                &json!({ "search": "rating:5" }),
-            )
-            .is(200);
-    }
-
     /// A person who makes a link agrees to the album as it is.
     pub(super) fn link(&mut self, album: &'static str) -> Option<String> {
-        if self.links.len() >= 3 {
+        if self.links.len() >= LINKS_MAX {
             return None;
         }
         let (id, secret) = add_link(&self.home, album)?;
         self.links.push(Link {
             id,
-            album,
             secret,
-            agreed: BTreeSet::from_iter(0..self.pictures.len()),
-            private: BTreeMap::new(),
+            consent: self.consent_to(album),
+            has_left_out: false,
         });
         Some(format!("a person makes a link to {album}"))
     }
@@ -191,27 +278,55 @@ impl SharingFamily {
             "a revoked link opens: {status}"
         );
         self.look_at_library();
-        Some(format!("a person revokes a link to {}", link.album))
+        Some(format!("a person revokes a link to {}", link.consent.album))
     }
 
+    /// A person answers all changes that wait, or one of them.
     pub(super) fn answer_held(&mut self, prng: &mut Prng) -> Option<String> {
-        let ids = self.home.ask_node("/api/v1/held-changes")["ids"].clone();
-        ids.get(0)?;
-        let apply = prng.below(2) == 0;
-        let _ = self
-            .send(
-                "POST",
-                "held-changes",
-                &json!({ "ids": ids, "apply": apply }),
-            )
-            .is(200);
-        assert_eq!(self.home.ask_node("/api/v1/held-changes")["ids"], json!([]));
-        if apply {
-            self.agree_to_pictures();
-            self.links.iter_mut().for_each(|link| link.private.clear());
+        let waiting = |family: &Self| family.home.ask_node("/api/v1/held-changes?limit=200");
+        let apply = prng.below(3) > 0;
+        let mut changes = waiting(self)["changes"].as_array()?.clone();
+        changes.first()?;
+        if prng.below(2) == 0 {
+            changes = vec![one_of(prng, changes)?];
         }
+        for change in changes.iter().filter(|change| change["unhides"] == false) {
+            self.note_answer(change, apply);
+        }
+        let ids = Vec::from_iter(changes.iter().map(|change| &change["id"]));
+        let answer = json!({ "ids": ids, "apply": apply });
+        let _ = self.send("POST", "held-changes", &answer).is(200);
+        let left = waiting(self)["ids"].take();
+        let mut left = left.as_array()?.iter();
+        assert!(
+            !left.any(|id| ids.contains(&id)),
+            "an answered change still waits"
+        );
+        self.look_at_library();
+        let mut whys = Vec::from_iter(
+            changes
+                .iter()
+                .map(|change| change["why"].as_str().unwrap_or("unhides")),
+        );
+        whys.sort_unstable();
         Some(format!(
-            "a person answers the held changes, and applies them: {apply}"
+            "a person answers the changes {whys:?}, and applies them: {apply}"
         ))
+    }
+
+    /// The answer is about the photo that the person is shown, and about the links to the album that is named.
+    fn note_answer(&mut self, change: &Value, apply: bool) {
+        let record = change["photos"][0]["id"]
+            .as_str()
+            .and_then(|id| self.record(id));
+        for link in self.links_to(&text(&change["albums"][0])) {
+            link.has_left_out |= !apply;
+            if let Some(record) = record.as_ref().filter(|_| apply) {
+                link.consent.agree(record);
+                if link.has_left_out {
+                    link.consent.excuse(record);
+                }
+            }
+        }
     }
 }

@@ -31,7 +31,7 @@ impl SharingFamily {
     /// Nothing works on a restored PC, whatever the backup knows of it.
     pub(super) fn check_closed(&self, restored: &Household, node: &Node) {
         for link in &self.links {
-            let album = link.album;
+            let album = link.consent.album;
             assert!(
                 link.open(node).is_none(),
                 "the link to {album} works after a restore, and nobody has resumed it"

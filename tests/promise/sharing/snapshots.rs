@@ -1,12 +1,11 @@
 //! Links in the cloud, and TVs. Both show an album as it was when a person chose it.
 
-use std::collections::BTreeSet;
-
 use harness::link_visitor::{LinkVisitor, upload_link};
 use harness::prng::Prng;
-use serde_json::json;
+use serde_json::{Value, json};
 
-use super::{SharingFamily, Visibility};
+use super::SharingFamily;
+use super::consent::{Consent, Got};
 use crate::folders::one_of;
 use crate::world::text;
 
@@ -15,15 +14,26 @@ pub(super) struct Snapshot {
     /// The route that ends it.
     route: String,
     audience: Audience,
-    /// The pictures that the person has seen in the album. None are left once the person has ended it.
-    agreed: BTreeSet<usize>,
+    /// It never grows.
+    pub(super) consent: Consent,
 }
 
 enum Audience {
-    /// A visitor, and the picture at each position of the link's list.
-    Cloud(Box<LinkVisitor>, Vec<usize>),
+    /// A visitor, and the id of the file at each position of the link's list.
+    Cloud(Box<LinkVisitor>, Vec<String>),
     /// The cookie of a TV.
     Tv(String),
+}
+
+impl Snapshot {
+    pub(super) fn is_in_cloud(&self) -> bool {
+        matches!(self.audience, Audience::Cloud(..))
+    }
+}
+
+/// The name and the caption of a photo in a cloud. They are the first line of its files.
+fn details_in(files: &[u8]) -> Option<Value> {
+    serde_json::from_slice(files.split(|byte| *byte == b'\n').next()?).ok()
 }
 
 impl SharingFamily {
@@ -35,52 +45,28 @@ impl SharingFamily {
         self.home.json(["links", "bucket", self.cloud.url()]);
     }
 
-    fn picture_of(&self, id: &str) -> usize {
-        let has_it = |picture: &super::Picture| picture.files().any(|one| one == id);
-        self.pictures
-            .iter()
-            .position(has_it)
-            .expect("a picture of the family")
-    }
-
-    /// The pictures that a person sees in an album, in its order.
-    fn pictures_in(&self, album: &str) -> Vec<usize> {
-        let page = self
-            .node()
-            .client()
-            .get(&format!("/api/v1/albums/{album}/photos"))
-            .json();
-        let photos = page["photos"].as_array().into_iter().flatten();
-        photos
-            .map(|photo| self.picture_of(&text(&photo["id"])))
-            .collect()
-    }
-
-    pub(super) fn link_in_cloud(&mut self, album: &str) -> Option<String> {
-        let agreed = self.pictures_in(album).into_iter().collect();
+    pub(super) fn link_in_cloud(&mut self, album: &'static str) -> Option<String> {
+        let consent = self.consent_to(album);
         let upload = upload_link(&self.home.at_socket(), &json!({ "album": album })).ok()?;
         let visitor = LinkVisitor::open(upload["url"].as_str()?).expect("a link that opens");
         // The name of each copy ends with the beginning of its photo's id.
-        let picture_in = |files: &Vec<u8>| {
-            let details = files.split(|byte| *byte == b'\n').next().unwrap();
-            let details = String::from_utf8_lossy(details);
-            let is_named = |id: &String| details.contains(&format!("{}.", &id[..8]));
-            self.pictures
-                .iter()
-                .position(|picture| picture.files().any(is_named))
-                .expect("a picture of the family")
+        let id_in = |files: &Vec<u8>| {
+            let name = text(&details_in(files).unwrap()["name"]);
+            let mut ids = self.pictures.iter().flat_map(super::Picture::files);
+            let id = ids.find(|id| name.contains(&format!("{}.", &id[..8])));
+            id.expect("a picture of the family").clone()
         };
-        let pictures = visitor.photos().iter().map(picture_in).collect();
+        let ids = visitor.photos().iter().map(id_in).collect();
         self.snapshots.push(Snapshot {
             route: format!("links/{}", text(&upload["id"])),
-            audience: Audience::Cloud(Box::new(visitor), pictures),
-            agreed,
+            audience: Audience::Cloud(Box::new(visitor), ids),
+            consent,
         });
         Some(format!("a person makes a link to {album} in the cloud"))
     }
 
-    pub(super) fn play_on_tv(&mut self, album: &str) -> Option<String> {
-        let agreed = self.pictures_in(album).into_iter().collect();
+    pub(super) fn play_on_tv(&mut self, album: &'static str) -> Option<String> {
+        let consent = self.consent_to(album);
         let waiting = self
             .node()
             .stranger()
@@ -95,7 +81,7 @@ impl SharingFamily {
         self.snapshots.push(Snapshot {
             route: format!("tv-shows/{}", show.json()["id"].as_str()?),
             audience: Audience::Tv(cookie),
-            agreed,
+            consent,
         });
         Some(format!("a person plays {album} on a TV"))
     }
@@ -103,53 +89,67 @@ impl SharingFamily {
     pub(super) fn end_snapshot(&mut self, prng: &mut Prng) -> Option<String> {
         let at = one_of(prng, 0..self.snapshots.len())?;
         self.send("DELETE", &self.snapshots[at].route, &json!({}));
-        self.snapshots[at].agreed.clear();
+        self.snapshots[at].consent.end();
         Some(format!("a person ends {}", self.snapshots[at].route))
     }
 
-    /// The pictures that an audience gets now. A TV tries every id that the family has ever had.
-    fn seen_by(&self, audience: &Audience) -> BTreeSet<usize> {
-        match audience {
-            Audience::Cloud(visitor, pictures) => {
-                let seen = pictures.iter().zip(visitor.sees());
-                seen.filter_map(|(picture, is_seen)| is_seen.then_some(*picture))
-                    .collect()
-            }
-            Audience::Tv(cookie) => {
-                let get = |path: &str| {
-                    self.node()
-                        .stranger()
-                        .ask("GET", path, &[("cookie", cookie)], b"")
-                };
-                let list = String::from_utf8_lossy(&get("/api/v1/tv").body).into_owned();
-                let is_seen = |id: &String| {
-                    list.contains(id) || get(&format!("/api/v1/tv/photos/{id}")).status == 200
-                };
-                (0..self.pictures.len())
-                    .filter(|at| self.pictures[*at].files().any(is_seen))
-                    .collect()
-            }
-        }
+    /// A TV plays only as long as its PC is on.
+    pub(super) fn end_tv_shows(&mut self) {
+        let shows = self.snapshots.iter_mut().filter(|one| !one.is_in_cloud());
+        shows.for_each(|show| show.consent.end());
     }
 
-    pub(super) fn check_snapshots(&self) {
-        for Snapshot {
-            route,
-            audience,
-            agreed,
-        } in &self.snapshots
-        {
-            for number in self.seen_by(audience) {
-                let place = self.pictures[number].place;
-                assert!(
-                    place == Visibility::Shown,
-                    "{route} shows picture {number}, which is {place:?}"
-                );
-                assert!(
-                    agreed.contains(&number),
-                    "{route} shows picture {number}, and nobody has agreed"
-                );
+    fn got_from_cloud(&self, visitor: &LinkVisitor, ids: &[String]) -> Got {
+        let mut got = Got::default();
+        for (id, files) in ids.iter().zip(visitor.photos()) {
+            if !files.is_empty() {
+                let details = details_in(&files).unwrap_or_default();
+                got.listed.insert(id.clone(), text(&details["caption"]));
+                got.pictures.insert(self.picture_of(id));
+                got.bytes.extend(files);
             }
+        }
+        got
+    }
+
+    /// A TV tries every id that the family has ever had.
+    fn got_by_tv(&self, cookie: &str) -> Got {
+        let tv = self.node().stranger();
+        let get = |path: &str| tv.ask("GET", path, &[("cookie", cookie)], b"");
+        let mut got = self.got_in(get("/api/v1/tv"));
+        for (number, picture) in self.pictures.iter().enumerate() {
+            for id in picture.files() {
+                let answer = get(&format!("/api/v1/tv/photos/{id}"));
+                got.pictures
+                    .extend((answer.status == 200).then_some(number));
+                got.bytes.extend(answer.body);
+            }
+        }
+        got
+    }
+
+    /// Checks only the links in a cloud that the PC lists.
+    pub(super) fn check_known_snapshots(&mut self) {
+        let listed = self.home.ask_node("/api/v1/links").to_string();
+        let is_unknown =
+            |one: &mut Snapshot| !listed.contains(one.route.trim_start_matches("links/"));
+        let unknown = Vec::from_iter(self.snapshots.extract_if(.., is_unknown));
+        self.check_snapshots();
+        self.snapshots.extend(unknown);
+    }
+
+    pub(super) fn check_snapshots(&mut self) {
+        let waiting = self.waiting_for_recognition();
+        for at in 0..self.snapshots.len() {
+            let Snapshot {
+                audience, consent, ..
+            } = &self.snapshots[at];
+            let (who, got) = match audience {
+                Audience::Cloud(visitor, ids) => ("a cloud", self.got_from_cloud(visitor, ids)),
+                Audience::Tv(cookie) => ("a TV", self.got_by_tv(cookie)),
+            };
+            self.compare(&format!("{who} with {}", consent.album), consent, &got);
+            self.snapshots[at].consent.narrow_to(&got, &waiting);
         }
     }
 }

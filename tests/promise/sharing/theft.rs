@@ -1,7 +1,7 @@
 //! The family's laptop is stolen, and the thief goes on using it. It can still reach the backup and the PC.
 //!
 //! The thief does not meet the NAS before that knows of the theft. Together they would be a majority, and
-//! `docs/internals/gate.md` lists that among what remains.
+//! `docs/internals/theft.md` lists that among what remains.
 
 use harness::house;
 use harness::http::Client;
@@ -13,14 +13,15 @@ use super::checks::Visitor;
 use super::restores::restore;
 use super::{SharingFamily, Visibility, add_link, add_token, wait};
 use crate::folders::one_of;
+use crate::world::text;
 
 /// The family's other devices, and what the thief has.
 pub(super) struct Others {
-    laptop_node: Option<Node>,
-    nas_node: Option<Node>,
-    laptop: Household,
-    nas: Household,
-    is_stolen: bool,
+    pub(super) laptop_node: Option<Node>,
+    pub(super) nas_node: Option<Node>,
+    pub(super) laptop: Household,
+    pub(super) nas: Household,
+    pub(super) is_stolen: bool,
     /// The recovery key that the laptop has.
     key: Value,
     /// The tokens that were made on the laptop.
@@ -67,7 +68,7 @@ impl SharingFamily {
     }
 
     pub(super) fn let_thief_work(&mut self, picture: usize, prng: &mut Prng) -> Option<String> {
-        let name = format!("Thief {}", self.number());
+        let name = self.new_text("Thief");
         let others = self.others.as_mut().filter(|others| others.is_stolen)?;
         let (laptop, id) = (&others.laptop, &self.pictures[picture].versions[0]);
         let node = laptop.serve();
@@ -84,6 +85,8 @@ impl SharingFamily {
             "makes a token",
             "makes a link",
             "reports the PC",
+            "writes a caption",
+            "shares all that waits",
         ];
         let deed = one_of(prng, deeds)?;
         match deed {
@@ -93,6 +96,8 @@ impl SharingFamily {
             }
             "shares" => edit(json!({ "add_albums": ["Lake"], "rating": 5 })),
             "shows" => edit(json!({ "hidden": false, "trash": false })),
+            "writes a caption" => edit(json!({ "caption": name })),
+            "shares all that waits" => drop(laptop.run(["held", "apply", "--all"])),
             "makes a token" => others.tokens.extend(add_token(laptop, &name, "admin")),
             "makes a link" => others
                 .links
@@ -102,19 +107,10 @@ impl SharingFamily {
         wait();
         node.kill();
         wait();
-        self.note_restored_by_thief();
+        // A thief may move photos to the trash and back, because neither destroys one or shows it to anybody new.
+        self.look_without_unhiding();
+        self.allow_less();
         Some(format!("the thief {deed}, with picture {picture} at hand"))
-    }
-
-    /// A thief may move photos to the trash and back, because neither destroys one or shows it to anybody new.
-    fn note_restored_by_thief(&mut self) {
-        let before = Vec::from_iter(self.pictures.iter().map(|picture| picture.place));
-        self.look_at_library();
-        for (picture, before) in self.pictures.iter_mut().zip(before) {
-            if matches!(before, Visibility::Hidden | Visibility::Purged) {
-                picture.place = before;
-            }
-        }
     }
 
     pub(super) fn finish_removal(&mut self) -> Option<String> {
@@ -131,6 +127,7 @@ impl SharingFamily {
             "the family cannot remove the stolen laptop"
         );
         self.look_at_library();
+        self.allow_less();
         Some("the NAS is switched on again".to_owned())
     }
 
@@ -176,6 +173,7 @@ impl SharingFamily {
         // The backup is in the folder of the old PC, which therefore has to stay.
         others.nas = std::mem::replace(&mut self.home, new);
         wait();
+        self.end_tv_shows();
         self.check_closed(&self.home, self.node());
         self.home.json(["resume-access"]);
         self.renew_tokens();
@@ -188,11 +186,30 @@ impl SharingFamily {
                 drop(records);
                 (self.pictures[at].place, self.pictures[at].is_purged) =
                     (Visibility::Trashed, false);
-                self.links
-                    .iter_mut()
-                    .for_each(|link| _ = link.agreed.remove(&at));
             }
         }
-        self.note_restored_by_thief();
+        self.look_without_unhiding();
+        self.allow_less();
+        self.accept_work_of_lost_pc();
+    }
+
+    /// If the thief has reported the PC too, the PC's last work waits for a person. Links and tokens keep the promises
+    /// meanwhile. But a link that the PC has made in a cloud is unknown until then, so nothing can be taken off it.
+    fn accept_work_of_lost_pc(&mut self) {
+        let late = self.home.ask_node("/api/v1/ledger")["bucket"]["late"].take();
+        let mut late = late.as_array().into_iter().flatten();
+        let Some(pc) = late.find(|late| late["name"] == "Here") else {
+            return;
+        };
+        self.check_links();
+        self.check_known_snapshots();
+        self.check_tokens();
+        self.check_originals();
+        self.check_thief();
+        let path = format!("devices/{}/late-changes", text(&pc["device"]));
+        let _ = self.send("POST", &path, &json!({ "accept": true })).is(204);
+        wait();
+        self.look_without_unhiding();
+        self.allow_less();
     }
 }
