@@ -4,6 +4,7 @@ use std::fs;
 
 use harness::cloud_store::{Provider, Store};
 use harness::house::{self, days, hours, minutes, seconds};
+use harness::http::Client;
 use harness::library::{Household, Node, ran};
 use harness::link_visitor::{LinkVisitor, upload_link};
 use harness::videos::film;
@@ -102,6 +103,37 @@ fn a_link_shows_cleaned_copies_and_loses_what_is_hidden_trashed_or_purged() {
     assert_eq!(visitor.sees(), [false, false, false, true]);
     assert_eq!(link_files(&store), 3);
     assert_eq!(listed(&node)[0]["photos"], 1);
+}
+
+#[test]
+fn a_link_follows_its_album_through_a_rename_loses_what_is_taken_away_and_ends_with_it() {
+    let (store, home, node, ids) = ready(4);
+    home.json(["edit", &ids[1], "--caption", "The key is under the mat"]);
+    let (_, _, visitor) = link_to(&node, &lake());
+    home.json(["albums", "rename", "Lake", "Summer"]);
+    assert_eq!(listed(&node)[0]["album"], "Summer");
+    assert_eq!(home.ask_node("/api/v1/albums")["albums"][0]["shared"], true);
+
+    home.json(["edit", &ids[0], "--remove-album", "Summer"]);
+    home.json(["edit", &ids[1], "--caption", ""]);
+    home.json(["edit", &ids[2], "--caption", "Not shared"]);
+    house::settle();
+    assert_eq!(visitor.sees(), [false, false, true, true]);
+
+    home.json(["albums", "remove", "Summer", "--yes"]);
+    house::settle();
+    assert_eq!((link_files(&store), listed(&node)), (0, json!([])));
+}
+
+#[test]
+fn a_link_has_the_size_that_was_chosen() {
+    let (_store, _home, node, _) = ready(1);
+    let (_, _, visitor) = link_to(&node, &json!({ "album": "Lake", "size": 16 }));
+    let files = &visitor.photos()[0];
+    // The copy is the last of the photo's files.
+    let copy = files.windows(3).rposition(|start| start == b"\xff\xd8\xff");
+    let copy = image::load_from_memory(&files[copy.unwrap()..]).unwrap();
+    assert_eq!(copy.width().max(copy.height()), 16);
 }
 
 #[test]
@@ -306,20 +338,23 @@ fn soak_an_album_of_5000_photos_gets_its_link_without_a_video_of_2_gb() {
 }
 
 #[test]
-fn removing_a_family_phone_warns_of_the_links_that_it_may_have_made() {
-    let (_store, home, node, _) = ready(1);
-    let warns = |name: &str| {
-        let removed = home.run(["phones", "revoke", name]).succeeded();
-        removed.stderr.contains("link in the cloud")
-    };
+fn removing_a_family_phone_ends_the_links_that_it_has_made_and_no_others() {
+    let (store, home, node, _) = ready(1);
     home.json(["phones", "on"]);
-    home.json(["phones", "add", "Older", "--family"]);
-    home.json(["phones", "add", "Sender"]);
-    link_to(&node, &lake());
-    house::pass(minutes(1));
-    home.json(["phones", "add", "Newer", "--family"]);
-    assert_eq!(
-        ["Older", "Sender", "Newer"].map(warns),
-        [true, false, false]
-    );
+    let [maker, _] = ["Maker", "Other"].map(|name| home.json(["phones", "add", name, "--family"]));
+    let (_, _, of_pc) = link_to(&node, &lake());
+    let files_of_pc = link_files(&store);
+    let phone = Client::new(node.api(), maker["token"].as_str());
+    let made = upload_link(&phone, &lake()).unwrap();
+    let of_phone = LinkVisitor::open(made["url"].as_str().unwrap()).unwrap();
+
+    for (name, is_maker) in [("Other", false), ("Maker", true)] {
+        let removed = home.run(["phones", "revoke", name]).succeeded();
+        let says_so = removed.stderr.contains("its links in the cloud end");
+        assert_eq!(says_so, is_maker, "{removed:?}");
+        house::settle();
+        assert_eq!(of_phone.sees(), [!is_maker]);
+        assert_eq!(of_pc.sees(), [true]);
+    }
+    assert_eq!(link_files(&store), files_of_pc);
 }

@@ -1,8 +1,14 @@
 //! Links to albums: what visitors get, and what they do not.
 
+mod apart;
+mod ending;
+mod lake;
 mod places;
+mod publishing;
+mod side_effects;
+mod taking_away;
+mod unshared;
 mod uploaders;
-mod warnings;
 
 use std::fs;
 use std::io::{Read, Write};
@@ -38,6 +44,26 @@ impl Visitor {
                 "/api/v1/visits/{}",
                 opened.json()["link"]["id"].as_str().unwrap()
             ),
+        }
+    }
+
+    /// The visitor of a new link to an album.
+    pub(crate) fn of_album(home: &Household, node: &Node, album: &str) -> Self {
+        home.json([
+            "household",
+            "--public-address",
+            "https://photos.example.org",
+        ]);
+        let made = home.json(["links", "add", album]);
+        let (_, secret) = made["url"].as_str().unwrap().split_once('#').unwrap();
+        Self::of(node, secret, None)
+    }
+
+    /// The same visit at a device that was started again.
+    pub(crate) fn at(self, node: &Node) -> Self {
+        Self {
+            client: node.stranger(),
+            ..self
         }
     }
 

@@ -13,6 +13,8 @@ use harness::pictures::{put, small};
 use harness::prng::Prng;
 use serde_json::{Value, json};
 
+use crate::links::Visitor;
+
 /// Imports undated pictures. Those with the same number are the same file.
 fn import(home: &Household, files: &[(&str, u64)]) -> Value {
     for (path, number) in files {
@@ -118,7 +120,7 @@ fn undated_photos_and_other_files_leave_the_months_only_on_request() {
 }
 
 #[test]
-fn an_answer_is_refused_if_the_proposals_have_changed_or_a_link_would_show_more() {
+fn an_answer_is_refused_if_the_proposals_have_changed_and_adds_nothing_to_a_link() {
     let home = library_with(&[("Zoo/a.png", 1)]);
     let node = home.serve();
     let client = node.client();
@@ -134,24 +136,14 @@ fn an_answer_is_refused_if_the_proposals_have_changed_or_a_link_would_show_more(
     };
     accept(json!([seen])).is_problem(409, "proposals_changed");
     home.json(["albums", "add", "Zoo"]);
-    home.json([
-        "household",
-        "--public-address",
-        "https://photos.example.org",
-    ]);
-    let _ = client
-        .send(
-            "POST",
-            "/api/v1/links",
-            &json!({ "album": "Zoo", "expires": "7d" }),
-        )
-        .is(201);
-    accept(Value::Null).is_problem(409, "shown_through_link");
     home.finds("has:albums", 0);
+    let visitor = Visitor::of_album(&home, &node, "Zoo");
     assert_eq!(
         home.json(["tidy", "folders", "--accept", "--yes"])["photos"],
         2
     );
+    home.finds("album:Zoo", 2);
+    assert_eq!(visitor.ids(), [""; 0]);
 }
 
 #[test]

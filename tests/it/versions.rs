@@ -19,6 +19,7 @@ use serde_json::{Value, json};
 use sha2::{Digest, Sha256};
 use tempfile::TempDir;
 
+use crate::links::Visitor;
 use crate::sidecars::exiftool;
 
 /// How Kinfolio gets to see the files of a folder.
@@ -563,13 +564,8 @@ fn a_file_makes_no_link_show_more() {
         panic!("there are more files");
     };
     let home = &family.home;
-    home.json([
-        "household",
-        "--public-address",
-        "https://photos.example.org",
-    ]);
     family.edit(png, &["--add-album", "Shared"]);
-    home.run(["links", "add", "Shared"]).succeeded();
+    let of_album = Visitor::of_album(home, &family.node, "Shared");
     let shape = if family.get(&format!("photos/{jpeg}"))["width"].as_u64()
         > family.get(&format!("photos/{jpeg}"))["height"].as_u64()
     {
@@ -586,7 +582,7 @@ fn a_file_makes_no_link_show_more() {
             .status,
         200
     );
-    home.run(["links", "add", "Shape"]).succeeded();
+    let of_search = Visitor::of_album(home, &family.node, "Shape");
     for note in ["Private", "Secret"] {
         let caption = format!("-XMP:Description={note}");
         let options = [
@@ -598,8 +594,12 @@ fn a_file_makes_no_link_show_more() {
         ];
         exiftool(&options, &family.folder);
         family.notice();
-        home.finds(shape, 0);
-        assert_eq!(family.get(&format!("photos/{png}"))["caption"], "");
+        home.finds(shape, 1);
+        assert_eq!(of_search.ids(), [""; 0]);
+        assert_eq!(family.get(&format!("photos/{png}"))["caption"], note);
+        let page = of_album.ask("GET", "/photos", b"").is(200).json();
+        assert_eq!(page["photos"][0]["id"], **png);
+        assert!(!page.to_string().contains(note), "{page}");
     }
 }
 

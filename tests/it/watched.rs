@@ -41,31 +41,28 @@ pub(crate) fn wait_for_blobs(home: &Household, count: usize) {
 }
 
 #[test]
-fn a_photo_whose_import_was_undone_comes_back_without_its_shared_album() {
+fn a_photo_whose_import_was_undone_comes_back_into_its_album_but_not_into_its_link() {
     let home = Household::found();
-    let _node = home.serve();
+    let node = home.serve();
     let import = |name: &str, seed| {
         let path = home.folder(name);
         harness::pictures::put(&path, &small(&mut Prng::new(seed)));
-        home.json(["import", "--album", "Trip", path.to_str().unwrap()]);
+        home.json(["import", "--album", "Trip", "--yes", path.to_str().unwrap()]);
     };
     import("shared.png", 1);
-    home.json([
-        "household",
-        "--public-address",
-        "https://photos.example.org",
-    ]);
-    home.run(["links", "add", "Trip"]).succeeded();
+    let visitor = crate::links::Visitor::of_album(&home, &node, "Trip");
     import("drop/private.png", 2);
+    assert_eq!(visitor.ids().len(), 2);
     home.run(["undo"]).succeeded();
     home.finds("", 1);
 
     watch(&home, &home.folder("drop"));
     house::advance(seconds(5));
     home.finds("", 2);
-    assert_eq!(total(&home, "album:Trip"), 1);
+    assert_eq!(total(&home, "album:Trip"), 2);
+    assert_eq!(visitor.ids().len(), 1);
     import("drop/private.png", 2);
-    home.finds("album:Trip", 2);
+    assert_eq!(visitor.ids().len(), 2);
 }
 
 #[test]

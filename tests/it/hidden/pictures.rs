@@ -23,7 +23,7 @@ pub(super) fn file(number: u64, caption: &str) -> Vec<u8> {
 }
 
 /// A household whose album Lake has `a.png` and `b.png` from its folder `Photos`. Returns the id of the first.
-pub(super) fn with_album() -> (Household, Node, String) {
+fn with_album() -> (Household, Node, String) {
     let home = Household::found();
     let node = home.serve();
     let folder = home.folder("Photos");
@@ -34,7 +34,7 @@ pub(super) fn with_album() -> (Household, Node, String) {
     (home, node, id)
 }
 
-pub(super) fn visitor(home: &Household, node: &Node, options: Value) -> Visitor {
+fn visitor(home: &Household, node: &Node, options: Value) -> Visitor {
     Visitor::of(node, &link(home, node, options).0, None)
 }
 
@@ -73,14 +73,13 @@ fn a_purged_photo_does_not_return_into_a_link() {
     home.run(["purge", &id, "--last-copy", &id, "--yes"])
         .succeeded();
     let visitor = visitor(&home, &node, json!({}));
-    let receipt = import(&home, &home.folder("Photos")).to_string();
-    assert!(receipt.contains("came back hidden"), "{receipt}");
-    home.finds("is:hidden", 1);
+    import(&home, &home.folder("Photos"));
+    home.finds("album:Lake", 2);
     assert_eq!(visitor.ids().len(), 1);
 }
 
 #[test]
-fn a_visitors_download_lacks_a_new_caption_that_the_library_has_left_out() {
+fn sharing_a_typed_caption_does_not_share_the_changed_file_that_has_it_too() {
     let (home, node, _) = with_album();
     let visitor = visitor(&home, &node, json!({ "originals": true }));
     let captions = || {
@@ -96,11 +95,15 @@ fn a_visitors_download_lacks_a_new_caption_that_the_library_has_left_out() {
     );
     import(&home, &home.folder("Photos"));
     assert!(captions().contains("At the lake") && !captions().contains("Only for us"));
-    // Once a person has set that caption, visitors get the file itself.
     let id = upload(&node.client(), "a.png", &file(1, "Only for us"));
-    home.run(["edit", &id, "--caption", "Only for us"])
-        .succeeded();
-    assert_eq!(visitor.photo(&id, "download").body, file(1, "Only for us"));
+    home.json(["edit", &id, "--caption", "Only for us"]);
+    assert!(!captions().contains("Only for us"));
+    // The person agrees to the caption, and has not seen what else the changed file contains.
+    let path = format!("/api/v1/photos/{id}?share=yes");
+    let typed = json!({ "caption": "Only for us" });
+    let _ = node.client().send("PATCH", &path, &typed).is(200);
+    assert!(captions().contains("Only for us") && !captions().contains("At the lake"));
+    assert!(visitor.photo(&id, "download").is(200).body != file(1, "Only for us"));
 }
 
 #[test]

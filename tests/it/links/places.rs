@@ -1,11 +1,12 @@
-//! A change of place names shows no older photo through a link until somebody agrees.
+//! A change of place names adds no photo to a link until somebody shares it.
 
 use std::collections::BTreeSet;
 
 use harness::http::Client;
 use harness::library::{Household, Node};
-use serde_json::{Value, json};
+use serde_json::json;
 
+use super::lake::unshared;
 use super::{Visitor, link};
 use crate::adjustments::{change, gradient, upload};
 
@@ -37,10 +38,6 @@ fn share(home: &Household, node: &Node, search: &str) -> String {
     link(home, node, json!({})).0
 }
 
-fn reviews(client: &Client) -> Value {
-    client.get("/api/v1/place-reviews").is(200).json()["albums"].clone()
-}
-
 #[track_caller]
 fn sees(visitor: &Visitor, ids: &[&String]) {
     assert_eq!(
@@ -50,7 +47,7 @@ fn sees(visitor: &Visitor, ids: &[&String]) {
 }
 
 #[test]
-fn an_own_place_brings_new_photos_into_a_link_and_older_ones_wait() {
+fn an_own_place_brings_photos_into_an_album_and_into_its_link_only_when_they_are_shared() {
     let home = Household::found();
     let node = home.serve();
     let client = node.client();
@@ -63,22 +60,14 @@ fn an_own_place_brings_new_photos_into_a_link_and_older_ones_wait() {
         .is_problem(409, "place_taken");
     let new = taken_at(&client, 60, HOME);
 
-    sees(&visitor, &[&new]);
+    sees(&visitor, &[]);
     assert_eq!(visitor.photo(&old, "small").status, 404);
-    assert!(
-        !visitor
-            .ask("GET", "/photos", b"")
-            .json()
-            .to_string()
-            .contains("cabin")
-    );
-    assert_eq!(
-        reviews(&client),
-        json!([{ "name": "Lake", "search": "cabin", "waiting": 1 }])
-    );
     set_search(&client, "cabin");
+    sees(&visitor, &[]);
+    assert_eq!(home.json(["held", "apply", "--all"])["changes"], 2);
     sees(&visitor, &[&old, &new]);
-    assert_eq!(reviews(&client), json!([]));
+    let page = visitor.ask("GET", "/photos", b"").json().to_string();
+    assert!(!page.contains("cabin"), "{page}");
 }
 
 #[test]
@@ -92,6 +81,7 @@ fn photos_of_an_excluded_place_stay_out_when_its_name_is_undone_or_removed() {
     let place = json!({ "name": "Home", "position": HOME, "radius_m": 200 });
     let _ = client.send("POST", "/api/v1/own-places", &place).is(200);
     set_search(&client, "-place:home");
+    home.json(["held", "apply", "--all"]);
     assert_eq!(
         home.json(["show", &private])["place"],
         "Home, Hamburg, Germany"
@@ -102,14 +92,15 @@ fn photos_of_an_excluded_place_stay_out_when_its_name_is_undone_or_removed() {
     sees(&visitor, &[&public]);
     let _ = client.ask("POST", "/api/v1/redo", &[], b"").is(200);
     home.finds("place:home", 1);
-    assert_eq!(reviews(&client), json!([]));
+    assert_eq!(unshared(&home), json!([]));
 
     let _ = client
         .ask("DELETE", "/api/v1/own-places/Home", &[], b"")
         .is(200);
     taken_at(&client, 110, HOME);
     sees(&visitor, &[&public]);
-    assert_eq!(reviews(&client)[0]["waiting"], 2);
+    let new = json!(["new", { "add_albums": ["Lake"] }]);
+    assert_eq!(unshared(&home), json!([new, new]));
 }
 
 #[test]
@@ -127,7 +118,10 @@ fn a_link_to_a_person_shows_nobody_else_once_her_photos_are_gone() {
     for gone in ["trash", "hidden"] {
         edit(&anna, json!({ gone: true }));
         sees(&visitor, &[]);
-        home.json(["undo", "--yes"]);
+        assert_eq!(unshared(&home), json!([]));
+        home.json(["undo"]);
+        home.json(["held", "apply", "--all"]);
+        sees(&visitor, &[&anna]);
     }
     let _ = client
         .send("PATCH", "/api/v1/people/Anna", &json!({ "name": "Oma" }))

@@ -63,12 +63,8 @@ fn uploaders_cannot_change_cover_or_publish_a_photo_of_the_household() {
             assert!(direct.ask("PUT", "/dav/Inbox/a.jpg", &[], content).status < 300);
         }
         let own = send(&app, "IMG_E0013.jpg", &other(mark + 1)).is(201).json();
-        let refusal = if token == phone {
-            json!("no_permission")
-        } else {
-            Value::Null
-        };
-        assert_eq!(app.sort(&own["id"], "Lake"), refusal);
+        assert_eq!(app.sort(&own["id"], "Lake"), Value::Null);
+        assert_eq!(guest.ids(), [shared.as_str()]);
         assert_eq!(state(), before);
     }
     let script = Client::new(node.api(), Some(add.trim()));
@@ -87,9 +83,13 @@ fn uploaders_cannot_change_cover_or_publish_a_photo_of_the_household() {
             204
         );
     }
-    let mut added = guest.ids();
+    let shown = guest.ids();
+    assert!(shown.len() == 2 && !shown.contains(&private));
+    let album = client.get("/api/v1/albums/Lake/photos").json();
+    let photos = album["photos"].as_array().unwrap().iter();
+    let mut added = Vec::from_iter(photos.map(|photo| photo["id"].as_str().unwrap()));
     added.retain(|id| *id != shared);
-    assert!(added.len() == 2 && !added.contains(&private));
+    assert!(added.len() == 3 && !added.contains(&private.as_str()));
     let trash = json!({ "ids": added, "group": true, "change": { "trash": true } });
     assert_eq!(client.send("POST", "/api/v1/edits", &trash).status, 200);
     assert_eq!(state(), before);
@@ -101,7 +101,7 @@ fn uploaders_cannot_change_cover_or_publish_a_photo_of_the_household() {
     let file = home.folder("undone.jpg");
     std::fs::write(&file, gradient(60)).unwrap();
     let imported = home
-        .run(["import", "--album", "Lake", file.to_str().unwrap()])
+        .run(["import", "--album", "Lake", "--yes", file.to_str().unwrap()])
         .succeeded();
     assert!(imported.stderr.contains("link to “Lake”"), "{imported:?}");
     home.run(["undo"]).succeeded();
@@ -110,6 +110,14 @@ fn uploaders_cannot_change_cover_or_publish_a_photo_of_the_household() {
         204
     );
     home.finds("undone", 1);
+    assert_eq!(guest.ids(), [shared.as_str()]);
+
+    // Nor does a guest publish a photo of the album that the family has not shared, with its caption.
+    let unshared = add_to(&client, "Lake", 110);
+    home.json(["edit", &unshared, "--caption", "Only for us"]);
+    let _ = guest
+        .ask("POST", "/files?name=a.jpg", &gradient(110))
+        .is(204);
     assert_eq!(guest.ids(), [shared]);
 }
 

@@ -6,7 +6,7 @@ use harness::house;
 use harness::library::{Household, Node};
 use harness::pictures::{put, sidecar, with_xmp};
 use harness::vision::{install_models, picture, wait_for_job};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::{found, search};
 use crate::links::{Visitor, link};
@@ -38,16 +38,29 @@ fn save_cat(home: &Household, original: &[u8], field: &str, value: &str) {
 }
 
 /// Recognition pauses on battery power, so files that arrive afterwards have no findings.
-fn restart_on_battery(home: &Household, node: Node) -> Node {
-    house::switch_off(node);
+fn serve_on_battery(home: &Household) -> Node {
     put(&home.folder("power/BAT0/type"), b"Battery\n");
     put(&home.folder("power/BAT0/status"), b"Discharging\n");
     let supplies = home.folder("power").display().to_string();
     home.serve_with([("KINFOLIO_POWER_SUPPLY".to_owned(), supplies)])
 }
 
-fn held_changes(home: &Household) -> usize {
-    home.json(["held"])["changes"].as_array().unwrap().len()
+/// Why each change is not shared yet.
+fn unshared(home: &Household) -> Vec<Value> {
+    let listed = home.json(["held"]);
+    let changes = listed["changes"].as_array().unwrap().iter();
+    changes.map(|change| change["why"].clone()).collect()
+}
+
+fn analyse_on_battery(home: &Household, node: &Node, photos: u64) {
+    home.json(["transfers", "--continue-anyway", "battery"]);
+    wait_for_job(&node.client(), "things", photos);
+    house::settle();
+}
+
+fn reads(visitor: &Visitor, text: &str) -> bool {
+    let page = visitor.ask("GET", "/photos", b"").is(200).json();
+    page.to_string().contains(text)
 }
 
 fn visitor_of(query: &str, home: &Household, node: &Node) -> Visitor {
@@ -85,58 +98,87 @@ fn system_a_link_that_leaves_out_a_thing_shows_no_photo_that_was_never_analysed(
         json!(visitor.ids()),
         json!([search(&client, "\"r1.png\"")[0]["id"]])
     );
+    assert_eq!(unshared(&home), [""; 0]);
 }
 
 #[test]
-fn system_the_gate_judges_a_changed_file_by_the_findings_of_its_picture() {
-    for (query, is_shown) in [("thing:cat", true), ("-thing:cat", false)] {
+fn system_what_is_recognised_later_joins_the_album_and_not_its_link() {
+    let home = with_photos();
+    let node = serve_on_battery(&home);
+    let visitor = visitor_of("thing:cat", &home, &node);
+    analyse_on_battery(&home, &node, 2);
+    assert_eq!(found(&node.client(), "thing:cat"), ["c1.png"]);
+    assert_eq!(visitor.ids(), [""; 0]);
+    assert_eq!(unshared(&home), ["new"]);
+    home.json(["held", "apply", "--album", "Lake"]);
+    assert_eq!(visitor.ids().len(), 1);
+}
+
+#[test]
+fn system_a_changed_file_is_offered_for_sharing_only_if_the_search_finds_its_picture() {
+    for (query, expected) in [("thing:cat", &["differs"][..]), ("-thing:cat", &[])] {
         let home = with_photos();
         let node = home.serve();
         let client = node.client();
         wait_for_job(&client, "things", 2);
-        visitor_of(query, &home, &node);
+        let visitor = visitor_of(query, &home, &node);
+        let shown = visitor.ids();
 
         let original = fs::read(home.folder(CAT)).unwrap();
         save_cat(&home, &original, "dc:description", "Only for us");
-        assert_eq!(held_changes(&home), usize::from(is_shown), "{query}");
+        house::settle();
+        assert_eq!(unshared(&home), expected, "{query}");
+        assert_eq!(visitor.ids(), shown, "{query}");
+        assert!(!reads(&visitor, "Only for us"), "{query}");
         let id = search(&client, "\"c1.png\"")[0]["id"].clone();
-        let cat = client
-            .get(&format!("/api/v1/photos/{}", id.as_str().unwrap()))
-            .json();
+        let cat = home.json(["show", id.as_str().unwrap()]);
         assert_eq!(cat["versions"].as_array().unwrap().len(), 2, "{query}");
-        assert_eq!(cat["caption"] == "Only for us", !is_shown, "{query}: {cat}");
+        assert_eq!(cat["caption"], "Only for us", "{query}");
     }
 }
 
 #[test]
-fn system_a_caption_stays_held_while_the_changed_file_waits_for_recognition() {
-    // In the second round, the file is already waiting for recognition when it gets the caption.
-    for is_changed_twice in [false, true] {
+fn system_a_photo_stays_published_as_it_was_while_its_changed_file_waits_for_recognition() {
+    // In the later rounds, the file is already waiting for recognition when it gets the caption.
+    for first_change in [None, Some("tag"), Some("picture")] {
         let home = with_photos();
         let node = home.serve();
         wait_for_job(&node.client(), "things", 2);
-        visitor_of("thing:cat", &home, &node);
-        let node = restart_on_battery(&home, node);
-        let client = node.client();
+        let visitor = visitor_of("thing:cat", &home, &node);
+        let shown = visitor.ids();
+        assert_eq!(shown.len(), 1);
+        house::switch_off(node);
+        let node = serve_on_battery(&home);
+        let visitor = visitor.at(&node);
+        house::settle();
+        assert_eq!(visitor.ids(), shown);
+        if first_change == Some("picture") {
+            // That version cannot inherit findings.
+            let cat = image::open(home.folder(CAT)).unwrap();
+            cat.fliph().save(home.folder(CAT)).unwrap();
+            import(&home);
+        }
         let original = fs::read(home.folder(CAT)).unwrap();
-        if is_changed_twice {
+        if first_change == Some("tag") {
             save_cat(&home, &original, "dc:subject", "pets");
         }
         save_cat(&home, &original, "dc:description", "Only for us");
         house::settle();
-        assert!(found(&client, "thing:cat").is_empty());
-        assert_eq!(held_changes(&home), 1, "twice: {is_changed_twice}");
+        assert!(found(&node.client(), "thing:cat").is_empty());
+        assert!(!reads(&visitor, "Only for us"), "{first_change:?}");
 
-        home.json(["transfers", "--continue-anyway", "battery"]);
-        wait_for_job(&client, "things", 2);
-        house::settle();
-        let id = search(&client, "thing:cat")[0]["id"].clone();
-        assert_eq!(home.json(["show", id.as_str().unwrap()])["caption"], "");
+        analyse_on_battery(&home, &node, 2);
+        home.finds("\"only for us\"", 1);
+        // Without an edit, a link reads its list again only after a minute.
+        home.json(["edit", "r1.png", "--rating", "3"]);
+        assert_eq!(unshared(&home), ["differs"], "{first_change:?}");
+        assert_eq!(visitor.ids(), shown, "{first_change:?}");
+        assert!(!reads(&visitor, "Only for us"), "{first_change:?}");
     }
 }
 
 #[test]
-fn system_an_edited_picture_is_held_although_it_has_no_findings_yet() {
+fn system_a_link_keeps_the_published_picture_when_the_turned_one_is_recognised() {
     let home = with_photos();
     let node = home.serve();
     wait_for_job(&node.client(), "things", 2);
@@ -147,56 +189,6 @@ fn system_an_edited_picture_is_held_although_it_has_no_findings_yet() {
     cat.rotate90().save(home.folder(CAT)).unwrap();
     import(&home);
     house::settle();
-    assert_eq!(held_changes(&home), 1);
+    assert_eq!(unshared(&home), ["differs"]);
     assert_eq!(visitor.ids(), shown);
-}
-
-#[test]
-fn system_a_caption_is_held_while_an_edited_picture_waits_for_recognition() {
-    let home = with_photos();
-    let node = home.serve();
-    wait_for_job(&node.client(), "things", 2);
-    let visitor = visitor_of("thing:cat", &home, &node);
-    assert_eq!(visitor.ids().len(), 1);
-    let node = restart_on_battery(&home, node);
-    let client = node.client();
-
-    // The family agrees to the edited picture. That version cannot inherit findings, so the album misses it for now.
-    let cat = image::open(home.folder(CAT)).unwrap();
-    cat.fliph().save(home.folder(CAT)).unwrap();
-    import(&home);
-    home.json(["held", "apply", "--all"]);
-    house::settle();
-    assert!(found(&client, "thing:cat").is_empty());
-
-    let edited = fs::read(home.folder(CAT)).unwrap();
-    save_cat(&home, &edited, "dc:description", "Only for us");
-    assert_eq!(held_changes(&home), 1);
-
-    home.json(["transfers", "--continue-anyway", "battery"]);
-    wait_for_job(&client, "things", 2);
-    house::settle();
-    let id = search(&client, "thing:cat")[0]["id"].clone();
-    assert_eq!(home.json(["show", id.as_str().unwrap()])["caption"], "");
-}
-
-#[test]
-fn system_a_script_may_unhide_a_changed_photo_that_was_never_in_the_album() {
-    let home = with_photos();
-    let node = home.serve();
-    wait_for_job(&node.client(), "things", 2);
-    visitor_of("thing:dog", &home, &node);
-    let node = restart_on_battery(&home, node);
-
-    let original = fs::read(home.folder(CAT)).unwrap();
-    save_cat(&home, &original, "dc:subject", "pets");
-    house::settle();
-    let id = search(&node.client(), "\"c1.png\"")[0]["id"].clone();
-    let id = id.as_str().unwrap();
-    home.json(["edit", id, "--hide", "on"]);
-    home.json(["edit", id, "--hide", "off"]);
-    let cat = home.json(["show", id]);
-    assert_eq!(cat["versions"].as_array().unwrap().len(), 2);
-    assert_eq!(cat["hidden"], false);
-    assert_eq!(held_changes(&home), 0);
 }

@@ -7,6 +7,7 @@ use harness::pictures::put;
 use serde_json::{Value, json};
 
 use super::{proposals, record};
+use crate::links::Visitor;
 use crate::sidecars::exiftool;
 
 const HAMBURG: [f64; 2] = [53.55, 9.99];
@@ -124,14 +125,9 @@ fn an_accepted_trip_gives_its_region_to_searches_but_not_to_the_map_or_to_edits(
 }
 
 #[test]
-fn a_link_does_not_follow_what_is_learned_about_trips_and_home_without_asking() {
+fn a_link_does_not_follow_what_is_learned_about_trips_and_home() {
     let home = with_trip();
     home.json(["albums", "add", "Shared"]);
-    home.json([
-        "household",
-        "--public-address",
-        "https://photos.example.org",
-    ]);
     let node = home.serve();
     let client = node.client();
     let search = |query: &str| {
@@ -149,15 +145,12 @@ fn a_link_does_not_follow_what_is_learned_about_trips_and_home_without_asking() 
         search(query).is_problem(400, "bad_query");
     }
     let _ = search("match:trips place:Italy").is(200);
-    let link = json!({ "album": "Shared", "expires": "7d" });
-    let _ = client.send("POST", "/api/v1/links", &link).is(201);
-    client
-        .send(
-            "POST",
-            "/api/v1/tidy",
-            &json!({ "card": "trips", "answer": "accept" }),
-        )
-        .is_problem(409, "shown_through_link");
+    let visitor = Visitor::of_album(&home, &node, "Shared");
+    let before = visitor.ids();
+    home.json(["tidy", "trips", "--accept"]);
+    assert_eq!(visitor.ids(), before);
+    home.json(["held", "apply", "--all"]);
+    assert!(visitor.ids().len() > before.len());
 }
 
 #[test]

@@ -243,27 +243,24 @@ fn a_file_that_is_changed_back_shows_its_first_picture_again() {
 }
 
 #[test]
-fn a_link_keeps_its_picture_until_a_person_applies_the_edit() {
+fn a_link_shows_no_other_version_until_a_person_shares_it() {
     let (family, shot) = with_shot(Way::InPlace);
-    family.home.json([
-        "household",
-        "--public-address",
-        "https://photos.example.org",
-    ]);
-    family.home.run(["links", "add", "Summer"]).succeeded();
+    let visitor = Visitor::of_album(&family.home, &family.node, "Summer");
     let edits = [shot.cropped(0..90), shot.cropped(0..70)];
     for edit in &edits {
         family.write("a.png", &edit.png());
-        assert_eq!(family.shown_in("album:Summer"), [id(&shot)]);
+        assert_eq!(family.shown_in("album:Summer"), [id(edit)]);
+        assert_eq!(visitor.ids(), [""; 0]);
     }
-    let held = family.home.json(["held"]);
-    assert_eq!(held["ids"].as_array().unwrap().len(), 1, "{held}");
-    assert_eq!(held["changes"][0]["change"]["version"], "edited");
+    assert_eq!(family.home.json(["held", "apply", "--all"])["changes"], 1);
+    assert_eq!(visitor.ids(), [id(&edits[1])]);
+
+    // The first version has the part that was cropped away.
+    let _ = family.choose(&shot, "use").is(200);
+    assert_eq!(family.shown_in("album:Summer"), [id(&shot)]);
+    assert!(!visitor.ids().contains(&id(&shot)));
     family.home.json(["held", "apply", "--all"]);
-    assert_eq!(family.shown_in("album:Summer"), [id(&edits[1])]);
-    family
-        .choose(&shot, "use")
-        .is_problem(409, "shown_through_link");
+    assert_eq!(visitor.ids(), [id(&shot)]);
 }
 
 #[test]

@@ -1,14 +1,15 @@
-//! People are told before a link shows more photos.
+//! A change that brings a photo into a shared album as a side effect does not publish it, even with `share=yes`.
 
 use harness::library::Household;
 use harness::pictures::put;
 use serde_json::json;
 
+use super::lake::unshared;
 use super::{Visitor, add_to, link};
 use crate::adjustments::{change, gradient, upload};
 
 #[test]
-fn a_change_is_held_back_exactly_if_a_link_would_show_more() {
+fn of_all_changes_that_give_an_album_more_photos_only_adding_them_asks_and_publishes() {
     let home = Household::found();
     let node = home.serve();
     let client = node.client();
@@ -45,7 +46,6 @@ fn a_change_is_held_back_exactly_if_a_link_would_show_more() {
         ("PATCH", "tags/sand", json!({ "name": "dune" }), false),
         ("POST", "alike/keep", json!({ "keep": private, "others": [shared] }), true),
         ("POST", "alike/keep", json!({ "keep": shared, "others": [private] }), false),
-        ("POST", "edits", edit(&private, json!({ "add_albums": ["lake"] })), true),
         ("POST", "edits", edit(&trashed, json!({ "trash": false })), true),
         ("POST", "edits", edit(&trashed, json!({ "rating": 5 })), false),
         ("POST", "edits", edit(&shared, json!({ "rating": 5 })), false),
@@ -56,54 +56,58 @@ fn a_change_is_held_back_exactly_if_a_link_would_show_more() {
         ("POST", "shift", json!({ "ids": [private], "seconds": 120 }), true),
         ("PATCH", settings, json!({ "search": "tag:sand" }), true),
     ];
-    for (method, route, body, shows_more) in cases {
-        let send = |share| client.send(method, &format!("/api/v1/{route}?share={share}"), &body);
-        let mut answer = send("ask");
-        if shows_more {
+    let has_unshared_photo = || {
+        let all = unshared(&home);
+        all.as_array()
+            .unwrap()
+            .iter()
+            .any(|change| change[0] == "new" || change[0] == "withdrawn")
+    };
+    for (method, route, body, gains_photo) in cases {
+        for share in ["ask", "yes"] {
+            let path = format!("/api/v1/{route}?share={share}");
             assert_eq!(
-                answer.json()["code"],
-                "shown_through_link",
-                "{route} {body}"
+                client.send(method, &path, &body).status,
+                200,
+                "{path} {body}"
             );
-            assert_eq!(visitor.ids(), [shared.as_str()]);
-            answer = send("yes");
+            assert!(
+                visitor.ids().iter().all(|id| *id == shared),
+                "{path} {body}"
+            );
+            assert_eq!(has_unshared_photo(), gains_photo, "{path} {body}");
+            let undone = if route == settings {
+                client.send(method, &path, &search)
+            } else {
+                client.ask("POST", "/api/v1/undo", &[], b"")
+            };
+            assert_eq!(undone.status, 200);
+            // A look-alike that was not kept has left the link.
+            home.json(["held", "apply", "--all"]);
+            assert_eq!(visitor.ids(), [shared.as_str()], "{path} {body}");
         }
-        assert_eq!(answer.status, 200, "{route} {body}");
-        assert_eq!(
-            visitor.ids() != [shared.as_str()],
-            shows_more,
-            "{route} {body}"
-        );
-        let undone = if route == settings {
-            client.send(method, &format!("/api/v1/{route}"), &search)
-        } else {
-            client.ask("POST", "/api/v1/undo?share=yes", &[], b"")
-        };
-        assert_eq!(undone.status, 200);
     }
+    home.json(["edit", &hidden, "--hide", "off", "--yes"]);
+    assert_eq!(visitor.ids(), [shared.as_str()]);
 
-    // A merge needs consent even from those who do not ask.
-    let merged = client.send("PATCH", "/api/v1/albums/Lake", &json!({ "name": "Home" }));
-    merged.is_problem(409, "shown_through_link");
-    let unasked = home.run(["albums", "rename", "Lake", "Home"]);
-    assert_eq!((unasked.code, visitor.ids().len()), (Some(1), 1));
-    for (command, code, shown) in [
-        (vec!["edit", &hidden, "--hide", "off"], 1, 1),
-        (vec!["edit", &hidden, "--hide", "off", "--yes"], 0, 2),
-        (vec!["albums", "rename", "Lake", "Home", "--yes"], 0, 3),
-    ] {
-        let ran = harness::library::ran(home.command([command[0]]).args(&command[1..]));
-        assert!(
-            ran.stderr
-                .contains("link to “Lake” will see one more photo"),
-            "{ran:?}"
-        );
-        assert_eq!((ran.code, visitor.ids().len()), (Some(code), shown));
-    }
+    let adding = edit(&private, json!({ "add_albums": ["lake"] }));
+    let add = |share| client.send("POST", &format!("/api/v1/edits?share={share}"), &adding);
+    add("ask").is_problem(409, "shown_through_link");
+    home.finds("album:Lake", 2);
+    assert_eq!((add("yes").status, visitor.ids().len()), (200, 2));
+    let ran = home
+        .run(["edit", &hidden, "--add-album", "Lake", "--yes"])
+        .succeeded();
+    assert!(
+        ran.stderr
+            .contains("link to “Lake” will see one more photo"),
+        "{ran:?}"
+    );
+    assert_eq!(visitor.ids().len(), 3);
 }
 
 #[test]
-fn people_are_asked_before_a_link_shows_another_file_of_a_photo() {
+fn a_link_shows_another_file_of_a_photo_only_when_that_is_shared() {
     let home = Household::found();
     let node = home.serve();
     let client = node.client();
@@ -144,17 +148,13 @@ fn people_are_asked_before_a_link_shows_another_file_of_a_photo() {
         (("alike/keep", json!({ "keep": best, "others": [copy], "group": true })), true),
     ];
     let client = client.with_hidden();
-    for ((route, body), shows_more) in steps {
+    for ((route, body), gains_file) in steps {
         let before = visitor.ids();
-        let send = |share| client.send("POST", &format!("/api/v1/{route}?share={share}"), &body);
-        let mut answer = send("ask");
-        if shows_more {
-            assert_eq!(answer.json()["code"], "shown_through_link", "{body}");
-            assert_eq!(visitor.ids(), before);
-            answer = send("yes");
-        }
-        assert_eq!(answer.status, 200, "{body}");
-        let has_new = visitor.ids().iter().any(|id| !before.contains(id));
-        assert_eq!(has_new, shows_more, "{body}");
+        let has_new = || visitor.ids().iter().any(|id| !before.contains(id));
+        let path = format!("/api/v1/{route}?share=yes");
+        assert_eq!(client.send("POST", &path, &body).status, 200, "{body}");
+        assert!(!has_new(), "{body}");
+        home.json(["held", "apply", "--all"]);
+        assert_eq!(has_new(), gains_file, "{body}");
     }
 }
