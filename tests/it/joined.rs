@@ -374,12 +374,10 @@ fn edits_that_would_unhide_or_share_wait_for_a_person() {
     on(&pc, |node| {
         pc.run(["devices", "accept", "Spare"]).succeeded();
         pc.finds("is:hidden", 0);
-        assert_eq!(
-            Visitor::of(node, &secret, None)
-                .photo(&new, "download")
-                .status,
-            200
-        );
+        let visitor = Visitor::of(node, &secret, None);
+        assert_eq!(visitor.photo(&new, "download").status, 404);
+        pc.json(["held", "apply", "--all"]);
+        assert_eq!(visitor.photo(&new, "download").status, 200);
         assert_eq!(ledger(&pc)["bucket"]["late"], json!([]));
     });
     on(&spare, |_| {
@@ -401,13 +399,17 @@ fn a_link_with_a_search_shows_no_photo_of_another_branch_unasked() {
         link(&pc, node, json!({})).0
     });
     let spare = backup.restore("Spare");
-    let new = on(&spare, |_| import(&spare, 2, &["--tag", "lake"]));
+    let new = on(&spare, |_| {
+        let new = import(&spare, 2, &["--tag", "lake"]);
+        // What another branch has published does not count here.
+        assert_eq!(spare.json(["held", "apply", "--all"])["changes"], 1);
+        new
+    });
 
     on(&pc, |node| {
         let visitor = Visitor::of(node, &secret, None);
         assert_eq!(visitor.photo(&new, "download").status, 404);
-        pc.run(["devices", "accept", "Spare"]).succeeded();
-        look();
+        pc.json(["held", "apply", "--album", "Lake"]);
         assert_eq!(visitor.photo(&new, "download").status, 200);
     });
 }

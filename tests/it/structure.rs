@@ -11,7 +11,7 @@ use serde_json::Value;
 
 /// The crates that each of our crates may use.
 #[rustfmt::skip]
-const DEPENDENCIES: [(&str, &str); 44] = [
+const DEPENDENCIES: [(&str, &str); 45] = [
     ("common", ""),
     ("power", ""),
     ("environment", "common power"),
@@ -43,7 +43,8 @@ const DEPENDENCIES: [(&str, &str); 44] = [
     ("recognition", "catalog common core environment formats node pixels search stores vision"),
     ("export", "catalog common core environment formats messages pixels stores vision"),
     ("tidy", "catalog common core environment formats pixels places search stores"),
-    ("library", "access backup catalog common core environment export formats ingest ingest-pipeline messages node pixels places recognition replication samples search stores tidy vision"),
+    ("sharing", "catalog core environment"),
+    ("library", "access backup catalog common core environment export formats ingest ingest-pipeline messages node pixels places recognition replication samples search sharing stores tidy vision"),
     ("immich", "common environment http-server library"),
     ("api-types", "common environment library"),
     ("http-access", "api-types http-server library monitoring"),
@@ -70,13 +71,14 @@ const LAYERS: [&str; 7] = [
 ];
 
 /// The features of a library. None of them may use another one, whatever the list above says.
-const FEATURES: [&str; 7] = [
+const FEATURES: [&str; 8] = [
     "access",
     "backup",
     "export",
     "ingest",
     "recognition",
     "replication",
+    "sharing",
     "tidy",
 ];
 

@@ -38,12 +38,13 @@ fn a_cropped_file_is_still_a_version_of_its_photo() {
 }
 
 #[test]
-fn a_held_caption_still_waits_and_visitors_do_not_get_it() {
+fn a_held_caption_is_at_home_and_visitors_do_not_get_it() {
     let home = FIFTH.recovered();
     let node = home.serve();
     house::settle();
     let held = home.json(["held"]);
     assert_eq!(held["changes"][0]["change"]["caption"], "Not for visitors");
+    home.finds("\"not for visitors\"", 1);
     let photos = visited(&node, "held_link");
     assert_eq!(
         Vec::from_iter(photos.iter().map(|photo| &photo["caption"])),

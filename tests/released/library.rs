@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use crate::records::{
     all_are_as_released, all_are_decided, all_originals_are_whole, differences, is_whole,
-    on_a_new_device, without_what_came_later,
+    on_a_new_device, without_held_caption, without_what_came_later,
 };
 use crate::release::{Release, for_each_release};
 
@@ -111,7 +111,8 @@ fn shows_all(release: &Release, client: &Client) {
             assert_eq!(client.get(&path).status, 404, "{path}");
             continue;
         }
-        let shown = client.get(&path).is(200).json();
+        let mut shown = client.get(&path).is(200).json();
+        without_held_caption(&record, &mut shown);
         assert_eq!(differences(&id, &record, &shown), [""; 0]);
         for size in [256, 1080] {
             let path = format!("{path}/thumbnail?size={size}");

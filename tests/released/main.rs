@@ -19,6 +19,7 @@ mod commands;
 mod comparison;
 mod damage;
 mod folders;
+mod held_changes;
 mod http_api;
 mod interrupted;
 mod level_five;

@@ -1,17 +1,15 @@
-//! Version 0.2 named a photo's place after the nearest town. A link on a place that it has made shows no older photo
-//! that today's names would add, until somebody agrees.
+//! Version 0.2 named a photo's place after the nearest town. A link on a place that it has made shows no photo that
+//! today's names would add, until somebody shares it.
 
 use harness::house;
-use harness::pictures::small;
-use harness::prng::Prng;
 use serde_json::json;
 
-use crate::situation::{Situation, id_of};
+use crate::situation::Situation;
 
 const PLACE_LINK: Situation = Situation("place_link_0_2");
 
 #[test]
-fn after_the_update_a_link_shows_what_it_showed_and_new_photos() {
+fn after_the_update_a_link_shows_what_it_showed_until_more_is_shared() {
     let pc = PLACE_LINK.updated("library");
     let node = pc.serve();
     house::settle();
@@ -23,17 +21,6 @@ fn after_the_update_a_link_shows_what_it_showed_and_new_photos() {
         albums.find(|album| album["name"] == "Rome").cloned()
     };
     assert_eq!(shown(), 1);
-
-    // The new photo is from the same place as one that waits.
-    let waiting = id_of(&pc, "rome-north.jpg");
-    let position = json!({ "position": pc.json(["show", &waiting])["position"] });
-    let picture = small(&mut Prng::new(1));
-    let new = client.ask("POST", "/api/v1/files?name=new.png", &[], &picture);
-    let new = new.is(201).json();
-    let path = format!("/api/v1/photos/{}?share=yes", new["id"].as_str().unwrap());
-    let _ = client.send("PATCH", &path, &position).is(200);
-    house::settle();
-    assert_eq!(shown(), 2);
     assert_eq!(
         review(),
         Some(json!({ "name": "Rome", "search": "place:Rome", "waiting": 3 }))
@@ -44,5 +31,7 @@ fn after_the_update_a_link_shows_what_it_showed_and_new_photos() {
         .send("PATCH", "/api/v1/albums/Rome/settings", &search)
         .is(200);
     house::settle();
-    assert_eq!((shown(), review()), (5, None));
+    assert_eq!((shown(), review()), (1, None));
+    pc.json(["held", "apply", "--album", "Rome"]);
+    assert_eq!(shown(), 4);
 }

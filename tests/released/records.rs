@@ -39,6 +39,15 @@ pub fn differences(at: &str, released: &Value, today: &Value) -> Vec<String> {
     }
 }
 
+/// The update applies a caption that was held for a link, which `level_five.rs` tests. This takes it out again.
+pub fn without_held_caption(record: &Value, today: &mut Value) {
+    if today["caption"] == "Not for visitors" {
+        for field in ["caption", "state"] {
+            today[field] = record[field].clone();
+        }
+    }
+}
+
 /// Checks every record of the release; `adapt` takes out of today's what has to be different.
 pub fn all_are_as_released(
     release: &Release,
@@ -54,6 +63,7 @@ pub fn all_are_as_released(
                 return vec![format!("{id}: {}", shown.stderr)];
             }
             let mut today = shown.json();
+            without_held_caption(record, &mut today);
             adapt(record, &mut today);
             differences(id, record, &today)
         })

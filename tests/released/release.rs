@@ -146,7 +146,7 @@ pub const FIFTH: Release = Release {
         ("taken:1965", 1),
         ("\"At the lake\"", 1),
         ("\"Written alone\"", 1),
-        ("\"Not for visitors\"", 0),
+        ("\"Not for visitors\"", 1),
         ("note.txt", 1),
     ],
     photo: "cd682f4757dc29bac3a10d95c8a97b44065533f5f1a2b5241b5466984a15377f",

@@ -76,7 +76,8 @@ fn answers_of_node(situation: Situation, pc: &Household, node: &Node) -> Value {
 
 #[track_caller]
 fn expect_as_recorded(situation: Situation, stage: &str, today: &Value) {
-    let faults = differences(stage, &situation.json("answers.json")[stage], today);
+    let mut faults = differences(stage, &situation.json("answers.json")[stage], today);
+    faults.retain(|fault| !crate::held_changes::is_changed_by_update(situation, fault));
     assert!(faults.is_empty(), "{}", faults.join("\n"));
 }
 

@@ -30,13 +30,17 @@ fn accept(home: &Household) {
 #[test]
 fn what_waits_is_not_lost_with_the_device_that_adopted_the_rest() {
     let (pc, backup, first) = one_pc();
-    on(&pc, |node| link_with_search(&pc, node));
+    let hidden = on(&pc, |_| {
+        let hidden = import(&pc, 2, &[]);
+        edit(&pc, &hidden, &["--hide", "on"]);
+        hidden
+    });
     let spare = try_out(&backup, &first);
     on(&pc, |_| {
-        import(&pc, 2, &["--album", "Summer", "--tag", "lake"]);
+        edit(&pc, &hidden, &["--hide", "off", "--add-album", "Summer"]);
         edit(&pc, &first, &["--caption", "Grandma"]);
     });
-    on(&spare, |_| spare.finds("album:Summer -is:hidden", 0));
+    on(&spare, |_| spare.finds("album:Summer is:hidden", 1));
 
     let (new, done) = backup.try_restore("New", &[]);
     let told = done.exited(3).json()["left_out"].to_string();
@@ -55,26 +59,32 @@ fn what_waits_is_not_lost_with_the_device_that_adopted_the_rest() {
 #[test]
 fn what_is_accepted_before_a_restored_pcs_first_change_reaches_its_photos() {
     let (pc, backup, first) = one_pc();
-    on(&pc, |node| link(&pc, node, json!({})));
+    let hidden = on(&pc, |_| {
+        let hidden = Vec::from_iter((2..8).map(|seed| import(&pc, seed, &[])));
+        for photo in &hidden {
+            edit(&pc, photo, &["--hide", "on"]);
+        }
+        hidden
+    });
     try_out(&backup, &first);
     // The order of the copies once depended on a random number that each start of the PC draws.
-    for seed in 2..8 {
+    for photo in &hidden {
         on(&pc, |_| {
-            import(&pc, seed, &["--album", "Lake", "--tag", "late"])
+            edit(&pc, photo, &["--hide", "off", "--add-tag", "late"])
         });
     }
     let (new, _) = backup.try_restore("New", &[]);
     on(&new, |_| {
-        new.finds("tag:late", 6);
+        new.finds("tag:late is:hidden", 6);
         accept(&new);
         edit(&new, &first, &["--caption", "The first change"]);
         harness::house::settle();
-        new.finds("tag:late album:Lake", 6);
+        new.finds("tag:late -is:hidden", 6);
     });
 }
 
 #[test]
-fn each_of_several_imports_that_a_search_would_show_waits() {
+fn each_of_several_imports_that_a_search_finds_is_not_shared_yet() {
     let (pc, backup, first) = one_pc();
     let secret = on(&pc, |node| link_with_search(&pc, node));
     let spare = backup.restore("Spare");
@@ -93,8 +103,7 @@ fn each_of_several_imports_that_a_search_would_show_waits() {
         let visitor = Visitor::of(node, &secret, None);
         pc.finds("", 13);
         assert_eq!(visitor.ids(), [first.as_str()]);
-        accept(&pc);
-        harness::house::settle();
+        pc.json(["held", "apply", "--all"]);
         assert_eq!(visitor.ids().len(), 13);
     });
 }

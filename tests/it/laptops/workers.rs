@@ -31,7 +31,7 @@ const WORKERS: [(&str, bool, &str); 6] = [
         "Carrying CatalogFollower Checking Counting DeviceEvents DrawingLeftovers \
         Expiring Fetching FindingGaps FinishingRemovals FollowingFiles FromDevices Hashing IndexFollower Joining \
         KeepingCopies Ledger LocatingFolders Measuring Migrating NewBlocks Purging ReadingContents \
-        RecordingBackupChoice Regrouping Releasing RemovingLinkFiles Repairing \
+        RecordingBackupChoice Regrouping ComparingLinks NarrowingShows RemovingLinkFiles Repairing \
         RepeatingPurges SettingsFollower Voting Watching WatchingDamage",
     ),
 ];

@@ -5388,7 +5388,7 @@ export interface components {
             height: number;
             /**
              * Format: int64
-             * @description How many changes wait, because a link would show more or a hidden photo would be shown. See
+             * @description How many changes wait, because they are not shared yet or a hidden photo would be shown. See
              *     `GET /api/v1/held-changes`.
              */
             held_changes?: number;
@@ -5495,6 +5495,11 @@ export interface components {
             unknown_settings?: string[];
             /** @description Whether some of the photos that are not safe were added more than four days ago. */
             unsafe_for_days?: boolean;
+            /**
+             * Format: int64
+             * @description How many of them are only not shared yet. That is no reason for a warning.
+             */
+            unshared_changes?: number;
         };
         /** @description The device to admit. */
         LetIn: {
@@ -10582,6 +10587,8 @@ export interface operations {
                 limit?: number;
                 /** @description Only the changes of this album that are not shared yet. */
                 album?: string;
+                /** @description Only the photos that have joined an album, without other captions or versions of shared photos. */
+                new?: boolean;
             };
             header?: never;
             path?: never;

@@ -11,7 +11,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kinfolio_catalog::{
-    FileHash, LabelCount, LabelKind, PhotoFile, Revision, SettingsChange, View,
+    FileHash, LabelCount, LabelKind, LinkId, PhotoFile, Revision, SettingsChange, View,
 };
 use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
@@ -89,7 +89,7 @@ pub async fn list(library: &Library, of_whole_photos: bool) -> Result<Vec<Listed
     let counts = counts(library, of_whole_photos).await?;
     let settings = settings(library)?;
     let read = move |view: &View| {
-        let in_cloud = crate::cloud_links::shared_albums(view)?;
+        let in_cloud = shared_in_cloud(view)?;
         let listed = counts.into_iter().map(|label| {
             let album = settings.get(&label.name).cloned().unwrap_or_default();
             let cover = album.cover.map(|id| view.photo(&id)).transpose()?.flatten();
@@ -108,6 +108,20 @@ pub async fn list(library: &Library, of_whole_photos: bool) -> Result<Vec<Listed
         listed.collect::<Result<_>>()
     };
     library.core().read(read).await
+}
+
+/// The albums that have a link in a cloud that works.
+fn shared_in_cloud(view: &View) -> Result<Vec<String>> {
+    let (mut lists, orphaned) = (view.link_lists()?, view.orphaned_links()?);
+    let links = view.cloud_links()?.into_iter();
+    let open = links.filter(|link| {
+        !link.progress.is_revoked
+            && link.contents.expires_ms > now_ms()
+            && !orphaned.contains(&LinkId(link.id))
+    });
+    Ok(open
+        .filter_map(|link| lists.remove(&LinkId(link.id))?.album)
+        .collect())
 }
 
 /// The albums by name. One with a link is there even if none of its photos is shown, so that the link can be revoked.

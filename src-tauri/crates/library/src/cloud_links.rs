@@ -11,12 +11,11 @@ mod upload;
 
 use kinfolio_access::{Grant, secrets};
 use kinfolio_backup::link_files::{self, LinkFolder};
+use kinfolio_catalog::LibraryEdit;
 use kinfolio_catalog::cloud_link::{CloudLink, Contents, Step};
-use kinfolio_catalog::{LibraryEdit, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::tasks::jobs::Jobs;
 use kinfolio_core::writing::submit::{CommitState, edit_context, send};
-use kinfolio_environment::now_ms;
 use tokio_util::sync::CancellationToken;
 
 use crate::Library;
@@ -96,20 +95,6 @@ pub async fn list(library: &Library) -> Result<Vec<Listed>> {
         .await?
         .into_iter()
         .map(listed)
-        .collect())
-}
-
-/// The albums that have a link in a cloud that works.
-pub(crate) fn shared_albums(view: &View) -> Result<Vec<String>> {
-    let (mut lists, orphaned) = (view.link_lists()?, view.orphaned_links()?);
-    let links = view.cloud_links()?.into_iter();
-    let open = links.filter(|link| {
-        !link.progress.is_revoked
-            && link.contents.expires_ms > now_ms()
-            && !orphaned.contains(&LinkId(link.id))
-    });
-    Ok(open
-        .filter_map(|link| lists.remove(&LinkId(link.id))?.album)
         .collect())
 }
 

@@ -43,29 +43,37 @@ pub struct Described {
 /// Up to this many records, the status leaves out those of which nothing is left. That takes a look at each photo.
 const EXACT_MAX: u64 = 100;
 
-/// How many changes wait, including those about hidden photos.
+/// How many held edits wait, including those about hidden photos.
 pub(crate) async fn count(library: &Library) -> Result<u64> {
     let read = |view: &View| match view.count_held()? {
         1..=EXACT_MAX => Ok(held::list(view)?.len() as u64),
         count => Ok(count),
     };
-    let held = library.with_hidden().core().read(read).await?;
-    Ok(held + unshared::count(&library.inner.sharing).await?)
+    library.with_hidden().core().read(read).await
 }
 
-/// Lists the changes that wait, or those of one album, and describes the first `limit`.
+/// Lists the changes that wait, or those of one album, and describes the first `limit`. With `only_new`, these are
+/// only the photos that have joined an album.
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn list(library: &Library, album: Option<String>, limit: usize) -> Result<List> {
+pub async fn list(
+    library: &Library,
+    album: Option<String>,
+    only_new: bool,
+    limit: usize,
+) -> Result<List> {
     let (mut list, album) = match album {
         Some(name) => (
             List::default(),
             Some(crate::albums::known(library, &name).await?),
         ),
+        None if only_new => (List::default(), None),
         None => (held_edits(library, limit).await?, None),
     };
     list.unshared = unshared::list(&library.inner.sharing, album.as_deref()).await?;
+    list.unshared
+        .retain(|change| !only_new || change.why == unshared::Why::New);
     list.ids
         .extend(list.unshared.iter().map(|change| change.id));
     list.unshared.truncate(limit - list.first.len());
@@ -114,7 +122,8 @@ fn describe(view: &View, held: Held, device: Option<String>) -> Result<Described
     })
 }
 
-/// Applies and shares changes, or discards them and leaves them out. Returns how many of them still waited, and may be seen by the caller.
+/// Applies and shares changes, or discards them and leaves them out. Returns how many of them still waited, and may be
+/// seen by the caller.
 ///
 /// # Errors
 /// The ledger cannot write.

@@ -34,7 +34,7 @@ pub async fn make(library: &Library, list: LabelKind, label: &str) -> Result<Don
 /// name, the label is removed from all photos, which stay.
 ///
 /// # Errors
-/// [`LibraryError::LabelUnknown`]; the new name, or that of a tag below, is not valid; a link would show more; or the
+/// [`LibraryError::LabelUnknown`]; the new name, or that of a tag below, is not valid; or the
 /// ledger cannot write.
 pub async fn rename(
     library: &Library,

@@ -75,6 +75,8 @@ pub struct Status {
     pub damage: Vec<crate::damage::Report>,
     /// Changes that wait for a person, or for the end of a link.
     pub held_changes: u64,
+    /// How many changes of shared albums are not shared yet.
+    pub unshared_changes: u64,
     /// Whether an update has cancelled a purge, and its photos are still in the trash.
     pub has_cancelled_purge: bool,
     /// Links in a cloud that show more than they should, until a device has deleted their files.
@@ -150,6 +152,7 @@ pub async fn status(library: &Library) -> Result<Status> {
         deleted_files: deleted_files(library).await?,
         damage: crate::damage::reports(library),
         held_changes: crate::held::count(library).await?,
+        unshared_changes: crate::held::unshared::count(&library.inner.sharing).await?,
         has_cancelled_purge: crate::migrations::has_cancelled_purge(library.core()).await?,
         links_to_clean: crate::cloud_links::count_pending_removals(library).await?,
         folders,

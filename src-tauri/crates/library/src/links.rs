@@ -87,7 +87,8 @@ pub fn list(library: &Library) -> Result<Vec<Listed>> {
     Ok(links)
 }
 
-/// Creates a link with a secret of 128 random bits, and publishes the album as it is. Returns its address, which is known only now.
+/// Creates a link with a secret of 128 random bits, and publishes the album as it is. Returns its address, which is
+/// known only now.
 ///
 /// # Errors
 /// The household has no public address, the album is unknown, the password is too short, or the ledger cannot write.

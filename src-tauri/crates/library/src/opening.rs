@@ -229,6 +229,7 @@ impl Opened {
         if is_node {
             worker::start(&library, crate::household::removal::FinishingRemovals);
             worker::start(&library, crate::cloud_links::RemovingLinkFiles);
+            worker::start(&library, crate::tv::NarrowingShows);
             kinfolio_export::updated::start(library.exporter());
         }
         Ok(library)

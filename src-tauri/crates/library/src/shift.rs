@@ -21,7 +21,7 @@ const DAY_MS: i64 = 86_400_000;
 /// for this amount stay as they are, and are not counted.
 ///
 /// # Errors
-/// A photo is unknown, there are more than [`FILES_MAX`], the query is invalid, a link would show more, or the
+/// A photo is unknown, there are more than [`FILES_MAX`], the query is invalid, or the
 /// ledger cannot write.
 pub async fn apply(
     library: &Library,

@@ -1,6 +1,6 @@
 //! The photos that a person chooses for a link in a cloud or a TV. Both publish them as they are now.
 
-use kinfolio_catalog::publication::may_be_shown;
+use kinfolio_catalog::narrowing::may_be_shown;
 use kinfolio_catalog::{PhotoFile, PublishedPhoto, View, instant};
 use kinfolio_core::error::{Code, FeatureError, Result};
 use kinfolio_core::reading::selection::{self, Selection};

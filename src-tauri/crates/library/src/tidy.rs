@@ -214,7 +214,7 @@ fn answered(proposal: &Proposal, accepted: bool) -> PhotoChange {
 /// Writes a plan.
 ///
 /// # Errors
-/// A link would show more, or the ledger cannot write.
+/// The ledger cannot write.
 pub async fn carry_out(library: &Library, plan: &Plan) -> Result<Done> {
     let action = Action::new(library, &plan.edits);
     action.write(library, plan.photos.len() as u64).await

@@ -12,6 +12,8 @@ use std::time::Duration;
 use kinfolio_catalog::{AlbumMark, FileHash, PublishedPhoto, View};
 use kinfolio_common::hex_id;
 use kinfolio_core::error::{Code, FeatureError, Result};
+use kinfolio_core::tasks::power::Work;
+use kinfolio_core::tasks::worker::{Next, Trigger, Worker};
 use kinfolio_environment::{Deadline, now_ms, random};
 use parking_lot::Mutex;
 use sha2::{Digest, Sha256};
@@ -234,6 +236,22 @@ pub fn shows(library: &Library) -> Vec<Show> {
 /// Ends a show, if it has not ended yet.
 pub fn stop(library: &Library, id: ShowId) {
     screens(library).retain(|screen| screen.show().is_none_or(|show| show.id != id));
+}
+
+/// Takes from the lists of the TVs what the family takes away. A photo that is hidden and shown again between two
+/// requests of a TV would otherwise return.
+pub(crate) struct NarrowingShows;
+
+impl Worker<Library> for NarrowingShows {
+    const WORK: Work = Work::Essential;
+    const TRIGGERS: &'static [Trigger] = &[Trigger::Catalog];
+
+    async fn round(&mut self, library: &Library) -> Result<Next> {
+        for show in shows(library) {
+            show.photos(library).await?;
+        }
+        Ok(Next::Change)
+    }
 }
 
 impl Show {

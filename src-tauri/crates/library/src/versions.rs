@@ -100,7 +100,7 @@ fn listed(core: &Core, view: &View, id: FileHash) -> Result<Vec<Version>> {
 /// Records a choice as one action.
 ///
 /// # Errors
-/// [`VersionError`], a link would show more, or the ledger cannot write.
+/// [`VersionError`], or the ledger cannot write.
 pub async fn choose(library: &Library, id: FileHash, choice: Choice, share: Share) -> Result<Done> {
     let all = list(library, id).await?;
     let own = all

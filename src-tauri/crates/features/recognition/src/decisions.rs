@@ -52,7 +52,7 @@ pub struct Faces {
 /// Records a decision. Also returns the group that its faces are in now, if they are in one.
 ///
 /// # Errors
-/// A group or face is unknown, the decision does not fit them, a link would show more, or the ledger cannot write.
+/// A group or face is unknown, the decision does not fit them, or the ledger cannot write.
 pub async fn decide(
     recognizer: &Recognizer,
     mut decision: Decision,

@@ -105,6 +105,7 @@ impl Findings for Recognizer {
         view: &View,
         kind: Recognised,
         photos: &[FileHash],
+        only_awaited: bool,
     ) -> Result<Vec<FileHash>> {
         let job = match kind {
             Recognised::Faces => Job::Faces,
@@ -126,7 +127,7 @@ impl Findings for Recognizer {
                     entry.is_none_or(|entry| needs_embedding && !entry.has_embedding)
                 });
             }
-            None if has_model => {}
+            None if has_model || !only_awaited => {}
             // No device has the model, so the photos would wait for ever.
             None => waiting.clear(),
         }

@@ -46,7 +46,7 @@ impl Sharing {
             }),
         };
         if is_node {
-            worker::start(&sharing, watching::Watching);
+            worker::start(&sharing, watching::ComparingLinks);
         }
         sharing
     }

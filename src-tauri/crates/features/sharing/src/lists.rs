@@ -8,7 +8,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kinfolio_catalog::album::Album;
-use kinfolio_catalog::publication::{ListEntry, may_be_shown};
+use kinfolio_catalog::narrowing::may_be_shown;
+use kinfolio_catalog::publication::ListEntry;
 use kinfolio_catalog::{FileHash, LinkId, Publication, PublishedPhoto, Revision, View};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::reading::albums;
@@ -112,6 +113,7 @@ pub(crate) async fn compare(
     };
     let found = Vec::from_iter(lists.iter().map(found_in));
     // The new version of a dog's photo is missing from `thing:dog` only until it is analysed, so it has not left.
+    // Neither has any photo on a restored PC that has no findings yet.
     let mut staying = unanalysed(&sharing.searcher, &settings, found.concat(), false).await?;
     let members = match albums::members(&sharing.searcher, album, settings.clone()).await {
         // A search stops being valid when its field is removed.
@@ -130,15 +132,24 @@ pub(crate) async fn compare(
     };
     if found.iter().any(|found| !found.is_empty()) && sharing.may_record() {
         staying.extend(&members);
-        let withdrawals = links.into_iter().zip(found).map(|(link, mut withdrawn)| {
-            withdrawn.retain(|id| !staying.contains(id));
-            Publication {
-                withdrawn,
-                ..Publication::of(link)
+        let read = move |view: &View| {
+            let mut withdrawals = Vec::new();
+            for (link, found) in links.into_iter().zip(found) {
+                let mut withdrawn = Vec::new();
+                // A photo that has got another version since the lists were read is found under that one.
+                for id in found.into_iter().filter(|id| !staying.contains(id)) {
+                    withdrawn.extend((view.current(&id)? == id).then_some(id));
+                }
+                withdrawals.push(Publication {
+                    withdrawn,
+                    ..Publication::of(link)
+                });
             }
-        });
+            Ok(withdrawals)
+        };
+        let withdrawals = sharing.read(read).await?;
         // Visitors do not get these photos either way, and the next reader tries again.
-        let _ = publishing::write(sharing, withdrawals.collect()).await;
+        let _ = publishing::write(sharing, withdrawals).await;
     }
     Ok(Compared {
         settings,
@@ -168,7 +179,7 @@ async fn unanalysed(
     let read = move |view: &View| {
         let mut unanalysed = HashSet::new();
         for kind in kinds {
-            unanalysed.extend(findings.unanalysed(view, kind, &photos)?);
+            unanalysed.extend(findings.unanalysed(view, kind, &photos, excludes)?);
         }
         Ok(unanalysed)
     };

@@ -1,6 +1,6 @@
 //! Turns a published photo into the record from which previews and copies are made for other people.
 
-use kinfolio_catalog::{FileHash, FileValues, PhotoFile, PublishedPhoto, View};
+use kinfolio_catalog::{FileHash, PhotoFile, PublishedPhoto, View};
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
 
@@ -38,7 +38,9 @@ pub fn of(core: &Core, view: &View, published: &PublishedPhoto) -> Result<Option
     }
     Ok(Some(Shown {
         id: left.file,
-        is_file_published: photo.id == left.file && has_nothing_removed(view, &left, &now)?,
+        is_file_published: left.has_original
+            && photo.id == left.file
+            && view.may_send_original(&left, &now)?,
         photo: PhotoFile {
             adjustments,
             caption: left.caption,
@@ -52,29 +54,4 @@ pub fn of(core: &Core, view: &View, published: &PublishedPhoto) -> Result<Option
 /// Without a hash of the picture data, equal previews say nothing about the other frames of a GIF.
 pub(crate) fn has_same_picture(one: &PhotoFile, other: &PhotoFile) -> bool {
     one.metadata.picture().is_some() && one.metadata.has_picture_of(&other.metadata)
-}
-
-/// Whether the published file contains no caption, title, position or name that the photo has lost. For example, the
-/// family removes the position of a photo that was taken at home, and the camera's file still has it.
-fn has_nothing_removed(view: &View, published: &PublishedPhoto, now: &PhotoFile) -> Result<bool> {
-    let Some(added) = view.added(&published.file)? else {
-        return Ok(false);
-    };
-    let inside = match added.metadata.contents {
-        Some(contents) => contents.values,
-        None => FileValues {
-            caption: added.caption,
-            title: added.metadata.title,
-            position: added.metadata.position,
-            people: added.people,
-            ..FileValues::default()
-        },
-    };
-    // What a program has written into a changed file is unknown if its sidecar was read instead.
-    let is_known = !inside.has_sidecar || added.change.is_none();
-    Ok(is_known
-        && ["", &published.caption].contains(&inside.caption.as_str())
-        && ["", &now.title].contains(&inside.title.as_str())
-        && [None, published.position].contains(&inside.position)
-        && inside.people.iter().all(|name| now.people.contains(name)))
 }

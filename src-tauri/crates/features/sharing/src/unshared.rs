@@ -7,7 +7,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::Ordering;
 
-use kinfolio_catalog::publication::{ListEntry, may_be_shown};
+use kinfolio_catalog::narrowing::may_be_shown;
+use kinfolio_catalog::publication::ListEntry;
 use kinfolio_catalog::{
     FileHash, HeldId, LinkId, PhotoChange, PhotoFile, Publication, PublishedPhoto, View,
 };
@@ -69,18 +70,13 @@ pub struct PhotoDifference {
     pub now: PublishedPhoto,
     /// What each link that lacks the change has instead. `None` if it does not have the photo.
     published: Vec<Option<PublishedPhoto>>,
+    has_other_file: bool,
 }
 
 impl PhotoDifference {
-    /// Whether visitors get another version of the file.
+    /// Whether visitors get another version of the file, or only a copy instead of the original.
     pub fn is_other_version(&self) -> bool {
-        let mut published = self.published.iter();
-        published.all(Option::is_some)
-            && self
-                .published
-                .iter()
-                .flatten()
-                .any(|photo| photo.file != self.now.file)
+        self.published.iter().all(Option::is_some) && self.has_other_file
     }
 }
 
@@ -229,6 +225,7 @@ fn of_photo<'a>(
 ) -> Result<Option<Change>> {
     let (mut audiences, mut published) = (Vec::new(), Vec::new());
     let mut why = Why::Differs;
+    let mut has_other_file = false;
     let mut now = PublishedPhoto {
         position: photo.position,
         ..PublishedPhoto::of(&photo)
@@ -241,15 +238,22 @@ fn of_photo<'a>(
             None => None,
         };
         let left_out = entry.and_then(|entry| entry.left_out);
+        let lacks_file = match &left {
+            Some(left) if left.file != now.file => true,
+            Some(left) => {
+                audience.gets_originals
+                    && !left.has_original
+                    && view.may_send_original(&now, &photo)?
+            }
+            None => false,
+        };
         let is_settled = match &left {
             Some(left) => {
                 let position = now.position.filter(|_| audience.gets_originals);
-                *left
-                    == PublishedPhoto {
-                        position,
-                        is_added: left.is_added,
-                        ..now.clone()
-                    }
+                let values = |one: &PublishedPhoto| (one.adjustments, one.taken_at);
+                !lacks_file
+                    && (values(left), &left.caption, left.position)
+                        == (values(&now), &now.caption, position)
                     || left_out.is_some_and(|id| id == id_of_photo(&audience.album, &now))
             }
             // A person who leaves out a photo means the photo, whatever becomes of its caption.
@@ -264,6 +268,7 @@ fn of_photo<'a>(
             (None, Some(_)) => Why::Withdrawn,
             (None, None) => Why::New,
         });
+        has_other_file |= lacks_file;
         audiences.push(audience.clone());
         published.push(left);
     }
@@ -271,11 +276,13 @@ fn of_photo<'a>(
         return Ok(None);
     };
     now.is_added = publishing::is_in_album(view, &photo, &album)?;
+    now.has_original = view.may_send_original(&now, &photo)?;
     let id = id_of_photo(&album, &now);
     let what = What::Photo(Box::new(PhotoDifference {
         name: photo.name,
         now,
         published,
+        has_other_file,
     }));
     Ok(Some(Change {
         id,
@@ -330,10 +337,11 @@ pub async fn answer(
                 (What::Title(_), false) => edit.left_out.push((None, change.id)),
                 (What::Photo(photo), true) => edit.photos.push(PublishedPhoto {
                     position: photo.now.position.filter(|_| audience.gets_originals),
+                    has_original: photo.now.has_original && audience.gets_originals,
                     ..photo.now.clone()
                 }),
                 (What::Photo(photo), false) => {
-                    edit.left_out.push((Some(photo.now.file), change.id))
+                    edit.left_out.push((Some(photo.now.file), change.id));
                 }
             }
         }

@@ -16,9 +16,9 @@ use crate::{Sharing, lists, unshared};
 const LOOK_AGAIN_MS: i64 = 3_600_000;
 
 /// Counts the changes that are not shared yet, and records what has left smart albums and what has expired.
-pub(crate) struct Watching;
+pub(crate) struct ComparingLinks;
 
-impl Worker<Sharing> for Watching {
+impl Worker<Sharing> for ComparingLinks {
     const WORK: Work = Work::Essential;
     const ERRORS: Errors<Sharing> =
         Errors::Log("cannot compare the shared albums with their links");

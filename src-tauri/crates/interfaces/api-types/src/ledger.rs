@@ -103,10 +103,13 @@ pub struct LedgerStatus {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub damage: Option<super::damage::DamageSummary>,
-    /// How many changes wait, because a link would show more or a hidden photo would be shown. See
+    /// How many changes wait, because they are not shared yet or a hidden photo would be shown. See
     /// `GET /api/v1/held-changes`.
     #[serde(default)]
     pub held_changes: u64,
+    /// How many of them are only not shared yet. That is no reason for a warning.
+    #[serde(default)]
+    pub unshared_changes: u64,
     /// Whether an update has cancelled a purge that was waiting on this device, and its photos are still in the trash.
     /// It is reported for 30 days.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -370,7 +373,8 @@ impl LedgerStatus {
             in_place_backed_up: status.safety.map(|safety| safety.in_place_backed_up),
             deleted_files: status.deleted_files,
             damage: super::damage::DamageSummary::of(&status.damage),
-            held_changes: status.held_changes,
+            held_changes: status.held_changes + status.unshared_changes,
+            unshared_changes: status.unshared_changes,
             links_to_clean: status.links_to_clean,
             folder_questions: status.folders.questions,
             folders_overdue: status.folders.overdue,

@@ -128,7 +128,7 @@ pub(crate) enum Command {
     InPlace(in_place::InPlaceArgs),
     /// List the links to albums; add or revoke one
     Links(links::LinksArgs),
-    /// List the changes that wait because a link would show more; apply or discard them
+    /// List the changes that are not shared yet, or wait for a person; apply or discard them
     Held(held::HeldArgs),
     /// List the files that have gone bad in this device's folders; get the good ones back
     Damaged(damaged::DamagedArgs),

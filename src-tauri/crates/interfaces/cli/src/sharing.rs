@@ -2,7 +2,6 @@
 
 use kinfolio_api_types::change::{EditsBody, EditsDone};
 use kinfolio_api_types::links::Links;
-use kinfolio_library::labels::is_same_name;
 use kinfolio_library::messages::Message;
 
 use crate::api::Api;
@@ -43,12 +42,9 @@ pub(crate) async fn before_import(
         return Ok("");
     }
     let Links { links, .. } = api.get("/api/v1/links").await?;
-    let named = links.iter().filter(|link| {
-        !link.expired
-            && albums
-                .iter()
-                .any(|album| is_same_name(album.trim(), &link.album))
-    });
+    let named = links
+        .iter()
+        .filter(|link| !link.expired && albums.iter().any(|album| album.trim() == link.album));
     let mut shared = Vec::from_iter(named.map(|link| link.album.as_str()));
     shared.dedup();
     if shared.is_empty() {

@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use kinfolio_backup::link_files::{LinkFolder, store_error};
 use kinfolio_catalog::cloud_link::{CloudLink, CloudLinkId, Step};
-use kinfolio_catalog::publication::may_be_shown;
+use kinfolio_catalog::narrowing::may_be_shown;
 use kinfolio_catalog::{FileHash, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::tasks::power::Work;

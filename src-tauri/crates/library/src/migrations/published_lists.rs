@@ -5,10 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
-use kinfolio_catalog::{FileHash, Held, Publication, View};
+use kinfolio_catalog::cloud_link::CloudLink;
+use kinfolio_catalog::{FileHash, Held, LinkId, Publication, View};
 use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::reading::query::{self, Searcher};
+use kinfolio_core::writing::publishing::Audience;
 use kinfolio_core::writing::{held, publishing};
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_sharing::lists;
@@ -19,20 +21,19 @@ const PHOTOS_PER_STEP: usize = 2_000;
 pub(super) async fn record(searcher: &Searcher) -> Result<bool> {
     let core: &Core = searcher;
     let view = core.projection().view();
-    let known = view.link_lists()?;
+    let mut due = view.link_lists()?;
+    due.retain(|_, link| link.list.awaits_migration);
     let mut audiences = publishing::audiences(&view)?;
-    audiences.retain(|one| {
-        known
-            .get(&one.link)
-            .is_some_and(|link| link.list.awaits_migration)
-    });
+    audiences.retain(|one| due.contains_key(&one.link));
+    let mut in_cloud = view.cloud_links()?;
+    in_cloud.retain(|link| due.contains_key(&LinkId(link.id)));
     let has_held = view.count_held()? > 0;
     drop(view);
     // A device that has just joined does not have the links yet.
     if core.projection().catching_up.expect_done().is_err() {
         return Ok(false);
     }
-    if audiences.is_empty() && !has_held {
+    if audiences.is_empty() && in_cloud.is_empty() && !has_held {
         return Ok(true);
     }
     if !core.may_record() {
@@ -45,6 +46,30 @@ pub(super) async fn record(searcher: &Searcher) -> Result<bool> {
             photos => photos?,
         };
         let publication = lists::publication(searcher, audience, photos).await?;
+        publishing::write(
+            core,
+            vec![Publication {
+                title,
+                is_migrated: true,
+                ..publication
+            }],
+        )
+        .await?;
+    }
+    for CloudLink { id, contents, .. } in in_cloud {
+        let link = LinkId(id);
+        let album = due[&link].album.clone().unwrap_or_default();
+        let view = core.view();
+        let current = contents.photos.iter().map(|id| view.current(id));
+        let photos = current.collect::<Result<_, _>>()?;
+        drop(view);
+        let audience = Audience {
+            link,
+            album,
+            gets_originals: false,
+        };
+        let publication = lists::publication(searcher, audience, photos).await?;
+        let title = Some(contents.title);
         publishing::write(
             core,
             vec![Publication {

@@ -97,7 +97,7 @@ impl Entry {
 /// since. In the result, `undone` counts the photos on which the action was repeated.
 ///
 /// # Errors
-/// A link would show more, or the ledger cannot write.
+/// The ledger cannot write.
 pub async fn redo(library: &Library) -> Result<Option<Undone>> {
     let _alone = library.core().writing().exclusive().await;
     let mut stack = library.inner.redo.lock().await;

@@ -156,6 +156,17 @@ impl View {
         Ok(rows.and_then(|(from, to)| to.reframing_from(&from)))
     }
 
+    /// Whether the published file [has only](crate::PhotoAdded::has_only) values that the photo still has.
+    pub fn may_send_original(
+        &self,
+        published: &PublishedPhoto,
+        now: &PhotoFile,
+    ) -> Result<bool, CatalogError> {
+        Ok(self
+            .added(&published.file)?
+            .is_some_and(|file| file.has_only(published, now)))
+    }
+
     /// What is [left](PublishedPhoto::narrowed) of a published photo, and the record of its current version.
     pub fn still_published(
         &self,

@@ -5,12 +5,12 @@
 //!
 //! Neither needs to know about links: replay drops what another branch publishes, and no other edit adds to a link.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use kinfolio_catalog::{
-    ActionName, DeviceId, EditContext, FileHash, HeldChange, HeldId, LibraryEdit, PhotoChange,
-    Report, View,
+    ActionName, DecodedEdit, DeviceId, EditContext, FileHash, HeldChange, HeldId, LibraryEdit,
+    PhotoChange, Report, View,
 };
 use kinfolio_environment::random;
 use kinfolio_node::{Batch, Payload};
@@ -25,21 +25,43 @@ pub struct Guard {
     here: DeviceId,
     /// The reports in batches that the view does not have yet, with their authors.
     reports: Vec<(DeviceId, Report)>,
+    /// The photos that such batches purge, by device.
+    purged: BTreeMap<DeviceId, BTreeSet<FileHash>>,
     /// The actions in the batches of stolen devices that have passed and hide nothing. They may be undone.
     harmless_actions: BTreeSet<ActionName>,
+    /// What this guard has made wait.
+    unhidings: Vec<(HeldId, Unhiding)>,
+}
+
+/// A change of another branch that would make hidden photos visible.
+struct Unhiding {
+    photos: BTreeSet<FileHash>,
+    change: PhotoChange,
+    signer: DeviceId,
+    context: EditContext,
 }
 
 /// The edits of a batch from another branch, as they are adopted.
 pub struct Adopted {
     /// One payload for each of its edits. It is empty if the whole edit waits.
     pub now: Vec<Bytes>,
-    /// The records of what waits for a person.
-    pub held: Vec<Bytes>,
+    /// Further edits: the rest of those that were split, and the records of what waits for a person.
+    pub more: Vec<Bytes>,
 }
 
 /// Whether a change, or its undo, can make a hidden photo visible. A file that is separated from a hidden photo may be.
 fn affects_hiding(change: &PhotoChange) -> bool {
     change.hidden.or(change.separate).is_some() || change.version.is_some()
+}
+
+/// The same for an edit.
+fn is_about_hiding(edit: &LibraryEdit) -> bool {
+    match edit {
+        LibraryEdit::Change { change, .. } | LibraryEdit::Found { change, .. } => {
+            affects_hiding(change)
+        }
+        _ => false,
+    }
 }
 
 /// Takes the part out of a change that can make a hidden photo visible.
@@ -65,7 +87,9 @@ impl Guard {
             view,
             here,
             reports: Vec::new(),
+            purged: BTreeMap::new(),
             harmless_actions: BTreeSet::new(),
+            unhidings: Vec::new(),
         }
     }
 
@@ -78,13 +102,14 @@ impl Guard {
     ///
     /// # Errors
     /// The catalogue cannot be read.
-    pub fn adopt(&self, mut now: Vec<Bytes>) -> Result<Adopted> {
-        let mut held = Vec::new();
+    pub fn adopt(&mut self, signer: DeviceId, mut now: Vec<Bytes>) -> Result<Adopted> {
+        let mut more = Vec::new();
         for payload in &mut now {
-            let Ok(read) = LibraryEdit::decode_with(payload) else {
+            let Ok(DecodedEdit { edit, context, .. }) = LibraryEdit::decode_with(payload) else {
                 continue;
             };
-            match read.edit {
+            more.extend(self.take_back(&edit));
+            match edit {
                 LibraryEdit::Change { photos, mut change } => {
                     let Some(unhiding) = take_unhiding(&mut change) else {
                         continue;
@@ -95,25 +120,75 @@ impl Guard {
                     }
                     let others =
                         Vec::from_iter(photos.iter().copied().filter(|id| !hidden.contains(id)));
-                    let of = |photos, change| LibraryEdit::Change { photos, change };
-                    if !others.is_empty() {
-                        held.push(of(others, unhiding.clone()).encode_on(read.context));
-                    }
-                    held.push(self.hold(&of(Vec::from_iter(hidden), unhiding), read.context));
-                    *payload = if change == PhotoChange::default() {
-                        Bytes::new()
-                    } else {
-                        of(photos, change).encode_on(read.context)
+                    let encoded = |photos: Vec<_>, change| {
+                        let is_empty = photos.is_empty() || change == PhotoChange::default();
+                        (!is_empty)
+                            .then(|| LibraryEdit::Change { photos, change }.encode_on(context))
                     };
+                    more.extend(encoded(others, unhiding.clone()));
+                    *payload = encoded(photos, change).unwrap_or_default();
+                    more.push(self.hold_unhiding(Unhiding {
+                        photos: hidden,
+                        change: unhiding,
+                        signer,
+                        context,
+                    }));
                 }
                 LibraryEdit::Undo(name) if self.may_unhide(name)? => {
-                    held.push(self.hold(&read.edit, read.context));
+                    more.push(self.hold(HeldId(random()), &edit, context));
                     *payload = Bytes::new();
                 }
                 _ => {}
             }
         }
-        Ok(Adopted { now, held })
+        Ok(Adopted { now, more })
+    }
+
+    fn hold_unhiding(&mut self, unhiding: Unhiding) -> Bytes {
+        let (photos, change) = (
+            Vec::from_iter(unhiding.photos.clone()),
+            unhiding.change.clone(),
+        );
+        let id = HeldId(random());
+        let record = self.hold(
+            id,
+            &LibraryEdit::Change { photos, change },
+            unhiding.context,
+        );
+        self.unhidings.push((id, unhiding));
+        record
+    }
+
+    /// The records that end the wait for photos which this edit hides again. The ledger gets what waits only after all
+    /// edits of the branch, so the catalogue cannot tell that the author has taken it back.
+    fn take_back(&mut self, edit: &LibraryEdit) -> Vec<Bytes> {
+        let mut records = Vec::new();
+        for (id, mut unhiding) in std::mem::take(&mut self.unhidings) {
+            let count = unhiding.photos.len();
+            match edit {
+                LibraryEdit::Change { photos, change } if change.hidden == Some(true) => {
+                    for photo in photos {
+                        unhiding.photos.remove(photo);
+                    }
+                }
+                LibraryEdit::Undo(name)
+                    if (name.device, Some(name.action))
+                        == (unhiding.signer, unhiding.context.action) =>
+                {
+                    unhiding.photos.clear();
+                }
+                _ => {}
+            }
+            if unhiding.photos.len() == count {
+                self.unhidings.push((id, unhiding));
+                continue;
+            }
+            records.push(LibraryEdit::Answered(vec![id]).encode());
+            if !unhiding.photos.is_empty() {
+                records.push(self.hold_unhiding(unhiding));
+            }
+        }
+        records
     }
 
     fn hidden_among(&self, files: &[FileHash]) -> Result<BTreeSet<FileHash>> {
@@ -127,11 +202,7 @@ impl Guard {
     /// Whether undoing an action can make a photo visible that is hidden now.
     fn may_unhide(&self, action: ActionName) -> Result<bool> {
         for edit in self.view.repetition(action)? {
-            if let LibraryEdit::Change { photos, change } | LibraryEdit::Found { photos, change } =
-                edit
-                && affects_hiding(&change)
-                && !self.hidden_among(&photos)?.is_empty()
-            {
+            if is_about_hiding(&edit) && !self.hidden_among(edit.changed_files())?.is_empty() {
                 return Ok(true);
             }
         }
@@ -139,9 +210,9 @@ impl Guard {
     }
 
     /// The record that lets an edit of another branch wait until a person answers.
-    fn hold(&self, edit: &LibraryEdit, context: EditContext) -> Bytes {
+    fn hold(&self, id: HeldId, edit: &LibraryEdit, context: EditContext) -> Bytes {
         let change = HeldChange {
-            id: HeldId(random()),
+            id,
             holder: self.here,
             albums: Vec::new(),
             unhides: true,
@@ -155,7 +226,7 @@ impl Guard {
     /// cannot be decoded gets an empty payload.
     pub fn hold_all(&self, payloads: &[Bytes]) -> Vec<Bytes> {
         let hold = |payload: &Bytes| match LibraryEdit::decode_with(payload) {
-            Ok(read) => self.hold(&read.edit, read.context),
+            Ok(read) => self.hold(HeldId(random()), &read.edit, read.context),
             Err(_) => Bytes::new(),
         };
         payloads.iter().map(hold).collect()
@@ -190,14 +261,11 @@ impl Guard {
                     device: signer,
                     action,
                 };
-                match &read.edit {
-                    LibraryEdit::Change { change, .. } | LibraryEdit::Found { change, .. }
-                        if affects_hiding(change) =>
-                    {
-                        self.harmless_actions.remove(&name)
-                    }
-                    _ => self.harmless_actions.insert(name),
-                };
+                if is_about_hiding(&read.edit) {
+                    self.harmless_actions.remove(&name);
+                } else {
+                    self.harmless_actions.insert(name);
+                }
             }
         }
         Ok(true)
@@ -214,8 +282,7 @@ impl Guard {
             }
             LibraryEdit::Undo(name) => {
                 let repeated = self.view.repetition(*name)?;
-                let hides = |edit: &LibraryEdit| matches!(edit, LibraryEdit::Change { change, .. } | LibraryEdit::Found { change, .. } if affects_hiding(change));
-                if repeated.iter().any(hides)
+                if repeated.iter().any(is_about_hiding)
                     || repeated.is_empty() && !self.harmless_actions.contains(name)
                 {
                     return Ok(false);
@@ -230,7 +297,10 @@ impl Guard {
             .chain([edit])
             .flat_map(LibraryEdit::changed_files)
         {
-            if self.view.contains(id)? && !self.view.contains_unpurged(id)? {
+            let mut by_others = self.purged.iter().filter(|(device, _)| **device != thief);
+            if by_others.any(|(_, purged)| purged.contains(id))
+                || self.view.contains(id)? && !self.view.contains_unpurged(id)?
+            {
                 return Ok(false);
             }
         }
@@ -242,15 +312,19 @@ impl Guard {
         Ok(standings.has(self.here, device, true))
     }
 
-    /// Notes the reports of thefts and removals in `batch`, so that further batches are checked as if the ledger had
-    /// them already. Reports by a device that this device has reported as stolen are ignored.
-    pub(crate) fn note_reports(&mut self, batch: &Batch) -> Result<()> {
+    /// Notes the reports and purges in `batch`, so that further batches are checked as if the ledger had them already.
+    /// Reports by a device that this device has reported as stolen are ignored.
+    pub(crate) fn note(&mut self, batch: &Batch) -> Result<()> {
         let signer = batch.author.device;
         for edit in kinfolio_catalog::library_edits(batch) {
-            if let LibraryEdit::Reported(report) = edit
-                && !self.has_reported(signer)?
-            {
-                self.reports.push((signer, report));
+            match edit {
+                LibraryEdit::Reported(report) if !self.has_reported(signer)? => {
+                    self.reports.push((signer, report))
+                }
+                LibraryEdit::Purged { photos } => {
+                    self.purged.entry(signer).or_default().extend(photos)
+                }
+                _ => {}
             }
         }
         Ok(())

@@ -47,8 +47,8 @@ pub enum Finding {
     Refused(BundleError),
 }
 
-/// Reads the bundles with [`Finding::Open`] that `is_wanted` accepts, and gives their new edits to the node if the guard
-/// lets them pass. Updates the findings in `listing`, and returns whether any batch was taken.
+/// Reads the bundles with [`Finding::Open`] that `is_wanted` accepts, and gives their new edits to the node if the
+/// guard lets them pass. Updates the findings in `listing`, and returns whether any batch was taken.
 pub async fn take<S: Source>(
     (node, guard): (&Node, &mut Guard),
     source: &S,
@@ -111,8 +111,8 @@ pub async fn take<S: Source>(
     }
 }
 
-/// Gives the guard the reports in all these bundles before any bundle is checked. One device may report the theft of
-/// another device whose bundles come first in the listing, as when a restored PC finds both in the backup.
+/// Gives the guard the reports and purges in all these bundles before any bundle is checked. One device may report the
+/// theft of another device whose bundles come first in the listing, as when a restored PC finds both in the backup.
 /// Returns the stolen devices, if there are bundles of several devices.
 async fn note_reports<S: Source>(
     guard: &mut Guard,
@@ -129,7 +129,7 @@ async fn note_reports<S: Source>(
             .iter()
             .flat_map(|bundle| &bundle.batches)
         {
-            guard.note_reports(batch)?;
+            guard.note(batch)?;
         }
     }
     let mut stolen = BTreeSet::new();

@@ -245,7 +245,7 @@ pub trait Findings: Send + Sync {
     async fn add_to(&self, query: Query, text: &str) -> Result<Query>;
 
     /// Those of these photos that still lack this kind of finding. It is empty unless the household makes such
-    /// findings. It blocks.
+    /// findings. With `only_awaited`, it is also empty if this device has no way to get them. It blocks.
     ///
     /// # Errors
     /// The findings or the catalogue cannot be read.
@@ -254,6 +254,7 @@ pub trait Findings: Send + Sync {
         view: &View,
         kind: Recognised,
         photos: &[FileHash],
+        only_awaited: bool,
     ) -> Result<Vec<FileHash>>;
 
     /// Whether a normalised word is the name of something that photos show.

@@ -4,8 +4,8 @@
 //! - It is skipped if the ledger has it already, or if it contains only a device's reports about itself.
 //! - It waits for a person if its device was removed, or if the newest recovery key has not confirmed its branch. The
 //!   device may be a stolen laptop, so all later work on that branch waits too.
-//! - Otherwise it is adopted: this device signs a *copy* without the tokens, links, settings and purges. The guard holds
-//!   back the unhiding of a photo.
+//! - Otherwise it is adopted: this device signs a *copy* without the tokens, links, settings and purges. The guard
+//!   holds back the unhiding of a photo.
 //!
 //! A copy keeps the ids of the original edits. The ledger therefore takes it once, however many devices adopt it.
 
@@ -312,13 +312,13 @@ impl<'a> Adopter<'a> {
         payloads: Vec<Bytes>,
     ) -> Result<()> {
         // The history that is being restored is the family's own.
-        let Adopted { now, held: more } = if position.is_restored {
+        let Adopted { now, more } = if position.is_restored {
             Adopted {
                 now: payloads,
-                held: Vec::new(),
+                more: Vec::new(),
             }
         } else {
-            block_in_place(|| self.guard.adopt(payloads))?
+            block_in_place(|| self.guard.adopt(source.first.device, payloads))?
         };
         let second = (!more.is_empty())
             .then(|| second_copy(held::second_copy_id(source.first), &source, range, more));

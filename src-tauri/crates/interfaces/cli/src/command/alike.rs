@@ -23,8 +23,8 @@ pub(crate) struct AlikeArgs {
     /// The other photos, which are moved to the trash
     #[arg(value_name = "ID", requires = "keep")]
     pub(crate) others: Vec<FileHash>,
-    /// Do not ask for confirmation
-    #[arg(long, requires = "keep")]
+    /// Accepted like that of other commands, although nothing is asked
+    #[arg(long, hide = true, requires = "keep")]
     pub(crate) yes: bool,
 }
 

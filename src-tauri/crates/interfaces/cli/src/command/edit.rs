@@ -65,7 +65,7 @@ pub(crate) struct EditArgs {
     /// Set the position in degrees, for example 48.8583,2.2945
     #[arg(long, value_name = "LAT,LON", allow_hyphen_values = true, value_parser = position)]
     pub(crate) position: Option<[f64; 2]>,
-    /// Do not ask for confirmation if search words select several photos, and share photos that are put into a shared album
+    /// Do not ask if search words select several photos, and share photos that are put into a shared album
     #[arg(long)]
     pub(crate) yes: bool,
 }

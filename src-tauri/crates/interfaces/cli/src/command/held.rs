@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use clap::{Args, Subcommand};
+use clap::{ArgGroup, Args, Subcommand};
 use kinfolio_api_types::held::{
     HeldAnswer, HeldAnswered, HeldBody, HeldChanges, HeldWhat, HeldWhy,
 };
@@ -30,7 +30,7 @@ enum HeldCommand {
 }
 
 #[derive(Debug, Args)]
-#[group(required = true, multiple = false)]
+#[command(group = ArgGroup::new("changes").required(true).args(["ids", "all", "album"]))]
 struct Chosen {
     /// The ids of the changes
     #[arg(value_name = "ID")]
@@ -41,6 +41,9 @@ struct Chosen {
     /// All changes of this album that are not shared yet
     #[arg(long, value_name = "NAME")]
     album: Option<String>,
+    /// With --album: only the photos that have joined it, and no other changes
+    #[arg(long, requires = "album", conflicts_with_all = ["ids", "all"])]
+    new: bool,
 }
 
 pub(crate) async fn run(api: &Api, args: &HeldArgs, output: &Output) -> Result<()> {
@@ -52,9 +55,13 @@ pub(crate) async fn run(api: &Api, args: &HeldArgs, output: &Output) -> Result<(
     let ids = if chosen.all {
         api.get::<HeldChanges>(PATH).await?.ids
     } else if let Some(album) = &chosen.album {
-        api.get::<HeldChanges>(&format!("{PATH}?album={}", encoded(album)))
-            .await?
-            .ids
+        api.get::<HeldChanges>(&format!(
+            "{PATH}?album={}&new={}",
+            encoded(album),
+            chosen.new
+        ))
+        .await?
+        .ids
     } else {
         chosen.ids.clone()
     };

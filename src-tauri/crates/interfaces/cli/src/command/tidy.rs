@@ -43,8 +43,8 @@ pub(crate) struct TidyArgs {
     /// Let the trip end on this day
     #[arg(long, value_name = "DAY", requires = "accept", value_parser = day_named)]
     last_day: Option<TripDay>,
-    /// Do not ask for confirmation
-    #[arg(long, requires = "answer")]
+    /// Accepted like that of other commands, although nothing is asked
+    #[arg(long, hide = true, requires = "answer")]
     yes: bool,
 }
 

@@ -23,6 +23,9 @@ pub(crate) struct HeldParams {
     limit: Option<u32>,
     /// Only the changes of this album that are not shared yet.
     album: Option<String>,
+    /// Only the photos that have joined an album, without other captions or versions of shared photos.
+    #[serde(default)]
+    new: bool,
 }
 
 /// Lists the changes that wait for a person
@@ -42,7 +45,9 @@ pub(crate) async fn list_held(
 ) -> Result<Json<HeldChanges>, Problem> {
     let limit = bounded(params.limit, LIMIT_DEFAULT, LIMIT_MAX)?;
     Ok(Json(
-        held::list(&library, params.album, limit).await?.into(),
+        held::list(&library, params.album, params.new, limit)
+            .await?
+            .into(),
     ))
 }
 

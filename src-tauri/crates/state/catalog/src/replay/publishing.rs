@@ -54,13 +54,16 @@ fn may_take_away(edit: &LibraryEdit) -> bool {
         LibraryEdit::Change { change, .. } | LibraryEdit::Found { change, .. } => {
             change.hidden.or(change.trash).or(change.separate).is_some()
                 || !change.remove_albums.is_empty()
+                || !change.remove_people.is_empty()
+                || !change.faces.is_empty()
+                || change.title.is_some()
                 || change.caption.is_some()
                 || change.position.is_some()
                 || change.adjustments.is_some()
                 || change.version.is_some()
         }
         LibraryEdit::PhotoAdded(photo) => photo.hidden || photo.change.is_some(),
-        LibraryEdit::LabelMoved(moved) => moved.list == LabelKind::Albums,
+        LibraryEdit::LabelMoved(moved) => moved.list != LabelKind::Tags,
         LibraryEdit::FileChanged(_) | LibraryEdit::Undo(_) | LibraryEdit::Purged { .. } => true,
         _ => false,
     }
@@ -76,7 +79,7 @@ impl Replay<'_> {
         for (album, setting) in &change.albums {
             match setting {
                 AlbumSetting::Link(hash, Some(_)) => {
-                    self.begin_list(place, LinkId::of(hash), album, false)?
+                    self.begin_list(place, LinkId::of(hash), album, false)?;
                 }
                 AlbumSetting::Link(hash, None) => self.end_list(LinkId::of(hash))?,
                 _ => {}
@@ -113,7 +116,7 @@ impl Replay<'_> {
             left_out: None,
             maker: place.context.phone,
             is_in_cloud,
-            awaits_migration: !is_in_cloud && !levels::is_from_after_levels(place),
+            awaits_migration: !levels::is_from_after_levels(place),
         });
         self.state.put_row(tables::LISTS_KEY, &self.lists)
     }
@@ -349,8 +352,19 @@ impl Replay<'_> {
             }
         }
         let published = self.state.photo(&photo.file)?;
-        let reframing = published.and_then(|published| row.reframing_from(&published));
-        let left = photo.narrowed(&self.state.record(current, row)?, reframing);
+        let reframing = published
+            .as_ref()
+            .and_then(|published| row.reframing_from(published));
+        let now = self.state.record(current, row)?;
+        let mut left = photo.narrowed(&now, reframing);
+        if let Some(left) = left.as_mut().filter(|left| left.has_original) {
+            let facts = published
+                .map(|published| self.state.payload(published.facts))
+                .transpose()?;
+            let added = LibraryEdit::decode(&facts.flatten().unwrap_or_default());
+            left.has_original =
+                matches!(added, Ok(LibraryEdit::PhotoAdded(file)) if file.has_only(left, &now));
+        }
         Ok(left.filter(|left| is_in_album && (left == photo || !target.is_in_cloud)))
     }
 }

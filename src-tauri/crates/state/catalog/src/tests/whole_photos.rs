@@ -10,7 +10,7 @@ use proptest::{prop_assert_eq, proptest};
 
 use super::chain::{Chain, photo, undo};
 use super::{add_tag, change, id, open, trash};
-use crate::{Catalog};
+use crate::Catalog;
 
 const DAY: &str = "2019-07-14T10:00:00";
 

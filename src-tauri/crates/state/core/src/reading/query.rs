@@ -53,7 +53,7 @@ impl Searcher {
         Self { core, findings }
     }
 
-    /// Those of `photos` in which recognition has not yet looked for something. It blocks.
+    /// See [`Findings::unanalysed`].
     ///
     /// # Errors
     /// The catalogue or the findings cannot be read.
@@ -62,8 +62,9 @@ impl Searcher {
         view: &View,
         kind: Recognised,
         photos: &[FileHash],
+        only_awaited: bool,
     ) -> Result<Vec<FileHash>> {
-        self.findings.unanalysed(view, kind, photos)
+        self.findings.unanalysed(view, kind, photos, only_awaited)
     }
 
     /// The same search, with or without hidden photos.

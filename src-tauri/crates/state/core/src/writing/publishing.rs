@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
-use kinfolio_catalog::publication::may_be_shown;
+use kinfolio_catalog::narrowing::may_be_shown;
 use kinfolio_catalog::{
     FileHash, LibraryEdit, LinkId, PhotoChange, PhotoFile, Publication, PublishedPhoto, View,
 };
@@ -89,11 +89,14 @@ impl Audience {
     /// # Errors
     /// The catalogue cannot be read.
     pub fn get(&self, view: &View, photo: &PhotoFile) -> Result<PublishedPhoto> {
-        Ok(PublishedPhoto {
+        let mut published = PublishedPhoto {
             position: photo.position.filter(|_| self.gets_originals),
             is_added: is_in_album(view, photo, &self.album)?,
             ..PublishedPhoto::of(photo)
-        })
+        };
+        published.has_original =
+            self.gets_originals && view.may_send_original(&published, photo)?;
+        Ok(published)
     }
 
     /// The photos with these files that may be shown and that they do not get yet.
@@ -178,6 +181,10 @@ pub async fn share_edits(core: &Core, before: View, edits: Vec<LibraryEdit>) -> 
         for audience in audiences(view)? {
             let mut photos = BTreeMap::new();
             for (files, change) in changes(&edits) {
+                // The person has been asked only about the albums that the photos are put into.
+                if !change.add_albums.is_empty() && !change.add_albums.contains(&audience.album) {
+                    continue;
+                }
                 let mut found = updates((&before, view), &audience, files, change)?;
                 if change.add_albums.contains(&audience.album) {
                     found.extend(audience.additions(view, files)?);
@@ -217,6 +224,7 @@ fn updates(
         let now = audience.get(view, &record)?;
         if change.version.is_some() {
             (photo.file, photo.adjustments) = (now.file, now.adjustments);
+            photo.has_original = now.has_original;
         } else if change.adjustments.is_some() && view.reframing(&photo.file, &now.file)?.is_none()
         {
             photo.adjustments = now.adjustments;

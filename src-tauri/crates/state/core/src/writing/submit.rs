@@ -1,5 +1,5 @@
-//! Submits this device's edits to the ledger. Each call gives the edits to the node, and waits until the catalogue shows
-//! them, so that the caller's next read sees its own change.
+//! Submits this device's edits to the ledger. Each call gives the edits to the node, and waits until the catalogue
+//! shows them, so that the caller's next read sees its own change.
 
 use bytes::Bytes;
 use kinfolio_catalog::{EditContext, EditId, FileHash, LibraryEdit, PhotoChange, SettingsChange};

@@ -23,7 +23,7 @@ pub struct FileChange {
     pub after: FileValues,
     /// A new XMP sidecar, packed, or empty.
     pub sidecar: Vec<u8>,
-    /// Whether the photo keeps its values and its picture, because a link would show more with the new ones.
+    /// Whether the photo keeps its values and its picture, because its change was held. Only format 5 wrote this.
     pub is_withheld: bool,
     /// What has happened to the picture, unless its data is known to be the same.
     pub edit: Option<PictureEdit>,

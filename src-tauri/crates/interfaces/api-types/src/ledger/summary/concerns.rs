@@ -257,7 +257,9 @@ pub(super) fn progress(status: &LedgerStatus) -> Option<Concern> {
 pub(super) fn at_rest(status: &LedgerStatus) -> Option<Concern> {
     status.safety?;
     let bucket = status.bucket.as_ref();
-    if status.held_changes > 0 || bucket.is_some_and(|bucket| !bucket.late.is_empty()) {
+    if status.held_changes > status.unshared_changes
+        || bucket.is_some_and(|bucket| !bucket.late.is_empty())
+    {
         return Some(Concern::new(Tone::Warning, SentenceId::Decide));
     }
     if status.deleted_files > 0 {

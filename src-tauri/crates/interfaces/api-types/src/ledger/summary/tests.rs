@@ -307,7 +307,11 @@ fn concerns() -> Vec<(Value, Tone, [SentenceId; 2])> {
             [Counting, CatchingUp],
         ),
         (json!({ "coming": 30 }), Waiting, [Safe, Downloading]),
-        (json!({ "held_changes": 1 }), Warning, [Safe, Decide]),
+        (
+            json!({ "held_changes": 2, "unshared_changes": 1 }),
+            Warning,
+            [Safe, Decide],
+        ),
         (json!({ "deleted_files": 2 }), Warning, [Safe, Deleted]),
         (
             json!({ "pending": 1, "quorum": true }),

@@ -38,6 +38,7 @@ fn photo_to_wire(photo: &PublishedPhoto) -> proto::PublishedPhoto {
             .position
             .map(|Position { lat, lon }| proto::Position { lat, lon }),
         added: photo.is_added,
+        original: photo.has_original,
     }
 }
 
@@ -75,6 +76,7 @@ fn photo_from_wire(photo: proto::PublishedPhoto) -> Result<PublishedPhoto, Decod
         caption: photo.caption,
         taken_at: time_from_wire(photo.taken_at.unwrap_or_default()),
         position: photo.position.and_then(|at| Position::new(at.lat, at.lon)),
+        has_original: photo.original,
         is_added: photo.added,
     })
 }
