@@ -62,13 +62,16 @@ impl SharingFamily {
         ids
     }
 
-    /// The files that another program has replaced with a version that is not analysed yet. Such a photo is missing
-    /// from `thing:dog` for now, but nobody has taken it away.
+    /// The files of the photos that have no findings, because another program has changed them or the PC is restored.
+    /// Such a photo is missing from `thing:dog` for now, but nobody has taken it away.
     pub(super) fn waiting_for_recognition(&self) -> BTreeSet<String> {
         let analysed = self.analysed();
         let is_waiting = |id: &&String| {
-            let current = self.current(id);
-            current.is_some_and(|current| current != **id && !analysed.contains(&current))
+            let current = self
+                .current(id)
+                .filter(|current| !analysed.contains(current));
+            let record = current.and_then(|current| self.record(&current));
+            record.is_some_and(|record| record["trashed"] == false)
         };
         let pictures = self.pictures.iter();
         let shown = pictures.filter(|picture| picture.place == Visibility::Shown);
