@@ -95,6 +95,7 @@ describe('the dialog Share', () => {
 
   it.each([
     ['small', 1280, 'X-Amz-Signature=0', true],
+    ['large', 2560, 'sig=0', false],
     ['full', undefined, 'sig=0', false],
   ])('makes a cloud link in the size %s', async (name, size, signature, isFragile) => {
     const backend = await shareAlbum({ bucket: 's3://home' });

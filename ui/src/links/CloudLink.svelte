@@ -25,7 +25,8 @@
   const LOOK_AGAIN_MS = 500;
 
   const acting = new AsyncAction();
-  let size = $state<Size>('large');
+  /** A smaller size limits the longest edge, which leaves a panorama too low to be enlarged. */
+  let size = $state<Size>('full');
   let estimateFault = $state<string | null>(null);
   let estimate = $state.raw<LinkEstimate | null>(null);
   let upload = $state.raw<LinkUpload | null>(null);

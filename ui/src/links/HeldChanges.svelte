@@ -1,14 +1,25 @@
 <script lang="ts">
-  import { getConnection } from '../app/parts';
+  import { untrack } from 'svelte';
+  import { getConnection, getEditing } from '../app/parts';
   import { t } from '../i18n/i18n';
   import { Held } from './held.svelte';
   import HeldList from './HeldList.svelte';
   import UnsharedChanges from './UnsharedChanges.svelte';
 
+  const { organise } = getEditing();
   const held = new Held(getConnection());
 
-  const albums = $derived(new Set(held.described.flatMap(({ albums }) => albums)));
+  /** The changes of one album can fill the whole description. Each shared album then asks for its own. */
+  const isPartial = $derived(held.ids.length > held.described.length);
+  const albums = $derived(
+    new Set([
+      ...held.described.flatMap(({ albums }) => albums),
+      ...(organise.albums ?? []).filter(({ shared }) => shared && isPartial).map(({ name }) => name),
+    ]),
+  );
   const unhides = $derived(held.described.some(({ unhides }) => unhides));
+
+  $effect(() => (isPartial ? untrack(() => organise.show()) : undefined));
 </script>
 
 <!--

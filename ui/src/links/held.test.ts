@@ -135,11 +135,19 @@ describe('the page Household', () => {
     expect(words(screen.getByTestId('held-hidden'))).toContain('about hidden photos');
   });
 
+  it('names an album whose changes come after many others', async () => {
+    const others = many(30, (id) => aChange(id, { albums: ['Alps'] }));
+    await open({ name: 'household' }, [...others, aChange('a')]);
+    await waitFor(() =>
+      expect(screen.getAllByTestId('unshared').map(({ dataset }) => dataset['count'])).toEqual(['30', '1']),
+    );
+  });
+
   it('shares nothing with Apply all, however many changes there are', async () => {
     const unhidings = many(1500, anUnhiding);
     const backend = await open({ name: 'household' }, [...unhidings, aChange('a')]);
     await click('held-apply-all');
-    await screen.findByTestId('unshared');
+    await waitFor(() => expect(screen.queryByTestId('held-apply')).toBeNull());
     expect(backend.links.answerHeld.mock.calls.flatMap(([ids]) => ids)).toEqual(
       unhidings.map(({ id }) => id),
     );

@@ -36,7 +36,11 @@
     (cover?.position as Position | undefined) ??
       (area && ([(area[0] + area[2]) / 2, (area[1] + area[3]) / 2] as Position)),
   );
-  const facts = $derived([periodText(overview ?? album, 'long'), t('app.photos', { count: total })]);
+  const facts = $derived([
+    periodText(overview ?? album, 'long'),
+    t('app.photos', { count: total }),
+    album.shared && t('album.is.shared'),
+  ]);
 
   $effect(() => {
     if (connection.canRead && (known === null || known.stale)) overviews.want(album.name);

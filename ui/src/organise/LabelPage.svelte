@@ -415,6 +415,13 @@
     white-space: nowrap;
   }
 
+  /* A phone's cover has no margin below it. */
+  @media (max-width: 699px) {
+    .unshared {
+      --unshared-margin: var(--space-2) var(--gutter) 0;
+    }
+  }
+
   @media (max-width: 860px) {
     .button {
       padding: 0 var(--space-3);
