@@ -41,6 +41,7 @@ fn a_photo_is_dragged_and_pasted_into_another_program() -> Result<(), Failure> {
     assert_eq!(fs::read(&dropped[0])?, fs::read(home.blob(&id))?);
 
     click(page, "bulk-share")?;
+    click(page, "share-to-people")?;
     click(page, "share-copy")?;
     let pasted = page.until("a picture on the clipboard", || {
         Ok(desktop.pasted_picture().ok())

@@ -3,7 +3,7 @@
 use std::fs;
 use std::process::Command;
 
-use harness::desktop::{ESCAPE, Failure, Page, run};
+use harness::desktop::{ENTER, ESCAPE, Failure, Page, run};
 use harness::emulator::{Cloud, Emulator};
 use harness::house;
 use harness::library::{Household, ran};
@@ -14,9 +14,8 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::json;
 
 use crate::looks::look_at_all_sizes;
-use crate::steps::{
-    click, ids, library_of, named, open_page, until_attribute, until_gone, until_said,
-};
+use crate::sharing::{import_panorama, until_end_is_noticed, until_sharp, visit};
+use crate::steps::{click, ids, library_of, named, open_page, until_gone, until_said};
 
 const ALBUM: &str = "Summer at the lake";
 const CAPTION: &str = "The first swim";
@@ -27,12 +26,6 @@ fn sign_in(home: &Household, store: &Emulator) {
         .at_socket()
         .send("POST", "/api/v1/backup/prepare", &location)
         .is(200);
-}
-
-fn visit(page: &Page, link: &str, phase: &str) -> Result<(), Failure> {
-    page.go("about:blank")?;
-    page.go(link)?;
-    until_attribute(page, &named("visit"), "data-phase", phase).map(drop)
 }
 
 fn until_pictures(page: &Page, count: usize) -> Result<(), Failure> {
@@ -88,6 +81,7 @@ fn send_and_visit(store: &Emulator, preferences: Preferences) -> Result<(), Fail
     open_page(page, "albums")?;
     click(page, "album-cover")?;
     click(page, "album-share")?;
+    click(page, "share-to-visitors")?;
     until_said(page, "cloud-estimate", "MB")?;
     look(page, "cloud-estimate")?;
     click(page, "cloud-create")?;
@@ -95,6 +89,7 @@ fn send_and_visit(store: &Emulator, preferences: Preferences) -> Result<(), Fail
     look(page, "cloud-ready")?;
     let link = page.eval("return document.querySelector('[data-testid=cloud-text]').value")?;
     let link = link.as_str().unwrap_or_default();
+    check_appended_parameter(page, link)?;
     click(page, "link-done")?;
     check_stored_bytes(store);
     check_refusals(store, link);
@@ -104,6 +99,7 @@ fn send_and_visit(store: &Emulator, preferences: Preferences) -> Result<(), Fail
     session.without_backend(|_| {
         visit(&guest, &link[..link.len() - 9], "cut")?;
         look(&guest, "cloud-cut")?;
+        visit(&guest, &format!("{link}?fbclid=IwAR0"), "open")?;
         visit(&guest, &format!("{link})."), "open")?;
         until_pictures(&guest, 6)?;
         until_said(
@@ -150,6 +146,110 @@ fn send_and_visit(store: &Emulator, preferences: Preferences) -> Result<(), Fail
     click(page, "cloud-revoke")?;
     until_gone(page, "cloud-listed")?;
     assert!(LinkVisitor::open(link).is_none());
+    until_end_is_noticed(&guest, "gone")
+}
+
+/// Facebook adds `fbclid` to the query. The dialog warns of that exactly if the store then refuses the link.
+fn check_appended_parameter(dialog: &Page, link: &str) -> Result<(), Failure> {
+    let address = link.split('#').next().unwrap_or_default();
+    let warns = !dialog.all(&named("cloud-fragile"))?.is_empty();
+    let (status, _) = fetch(&format!("{address}&fbclid=IwAR0"));
+    assert_eq!(status, if warns { 403 } else { 200 });
+    Ok(())
+}
+
+/// Shares the only album through the store, in the size that the dialog has at first or in this one.
+fn link_in_size(
+    session: &UiSession,
+    store: &Emulator,
+    size: Option<&str>,
+) -> Result<String, Failure> {
+    let page = &session.page;
+    sign_in(&session.household, store);
+    session
+        .household
+        .json(["links", "bucket", &store.url("home")]);
+    open_page(page, "albums")?;
+    page.click(&page.wait("[data-testid=album-card] a")?)?;
+    click(page, "album-share")?;
+    click(page, "share-to-visitors")?;
+    if let Some(size) = size {
+        click(page, &format!("share-size-{size}"))?;
+    }
+    page.wait(&named("cloud-estimate"))?;
+    click(page, "cloud-create")?;
+    page.wait(&named("cloud-text"))?;
+    let link = page.eval("return document.querySelector('[data-testid=cloud-text]').value")?;
+    click(page, "link-done")?;
+    Ok(link.as_str().unwrap_or_default().to_owned())
+}
+
+#[test]
+fn a_panorama_is_sharp_through_a_cloud_link_that_a_renamed_album_still_has() -> Result<(), Failure>
+{
+    let store = Emulator::start(Cloud::Azure);
+    let home = Household::found();
+    import_panorama(&home, ALBUM);
+    let session = UiSession::at(Kind::Browser, home, Preferences::default())?;
+    let link = link_in_size(&session, &store, None)?;
+    let page = &session.page;
+    click(page, "label-menu")?;
+    click(page, "label-rename")?;
+    let name = page.wait(&named("label-name"))?;
+    page.clear(&name)?;
+    page.type_into(&name, &format!("Mountains{ENTER}"))?;
+    until_gone(page, "label-name")?;
+    until_said(page, "label-page", "Mountains")?;
+    until_said(page, "album-share", "Shared")?;
+    click(page, "album-share")?;
+    until_said(page, "cloud-listed", "Mountains")?;
+
+    visit(page, &link, "open")?;
+    until_sharp(page)
+}
+
+/// No emulator has a daily limit, so the page's requests for its second and third copy get the answer of Backblaze.
+const REFUSE_COPIES: &str = r"
+    const send = window.fetch;
+    window.isCapped = true;
+    window.fetch = async (address, ...rest) => window.isCapped && /\/[46]\?/.test(address)
+        ? new Response('<Error><Code>AccessDenied</Code></Error>', { status: 403 })
+        : send(address, ...rest);
+";
+
+#[test]
+fn a_download_has_the_chosen_size_and_names_what_the_provider_refused() -> Result<(), Failure> {
+    let store = Emulator::start(Cloud::Azure);
+    let home = library_of(3);
+    home.json(["edit", "type:photo", "--add-album", ALBUM]);
+    let session = UiSession::at(Kind::Browser, home, Preferences::default())?;
+    let link = link_in_size(&session, &store, Some("small"))?;
+    let downloads = session.household.folder("Downloads");
+    let (guest, _browser) = Chromium::open(Preferences::default())?;
+    let allowed = json!({ "behavior": "allow", "downloadPath": downloads });
+    devtools(&guest, "Browser.setDownloadBehavior", &allowed)?;
+    visit(&guest, &link, "open")?;
+    until_pictures(&guest, 3)?;
+
+    guest.eval(REFUSE_COPIES)?;
+    click(&guest, "visit-download-all")?;
+    until_said(&guest, "visit-notes", "2 photos are missing")?;
+    until_said(&guest, "visit-count", "3 photos")?;
+    look_at_all_sizes(&guest, "cloud-refused")?;
+    let zip = downloads.join(format!("{ALBUM}.zip"));
+    let unpack = |name: &str| run(Command::new("unzip").arg("-p").arg(&zip).arg(name));
+    let missing = guest.until("the ZIP", || Ok(unpack("Missing photos.txt").ok()))?;
+    assert_eq!(String::from_utf8_lossy(&missing).matches(".jpg").count(), 2);
+    let copy = image::load_from_memory(&unpack("*.jpg")?).unwrap();
+    assert_eq!(copy.width().max(copy.height()), 1280);
+
+    fs::remove_file(&zip)?;
+    guest.eval("window.isCapped = false")?;
+    click(&guest, "visit-download-rest")?;
+    let rest = guest.until("the second ZIP", || {
+        Ok(run(Command::new("unzip").arg("-Z1").arg(&zip)).ok())
+    })?;
+    assert_eq!(String::from_utf8_lossy(&rest).lines().count(), 2);
     Ok(())
 }
 

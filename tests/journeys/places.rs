@@ -6,9 +6,7 @@ use serde_json::json;
 
 use crate::in_window_and_browser;
 use crate::looks::look_at_all_sizes;
-use crate::steps::{
-    TILES, click, ids, library_of, named, open_page, until_attribute, until_gone, until_said,
-};
+use crate::steps::{TILES, click, ids, library_of, named, open_page, until_attribute, until_said};
 
 in_window_and_browser! {
     same: a_place_is_named_and_found_on_the_second_device;
@@ -85,11 +83,12 @@ fn a_place_is_named_and_found_on_the_second_device(kind: Kind) -> Result<(), Fai
     look("own-place")?;
     click(page, "own-place-go")?;
     until_said(page, "own-place", "The cabin")?;
-    until_said(page, "place-reviews", "leaves out 2 photos")?;
     look("places")?;
-    click(page, "place-review-agree")?;
-    click(page, "link-consent-go")?;
-    until_gone(page, "place-reviews")?;
+    // The smart album now finds two photos, which its link does not get by itself.
+    page.until("two changes that are not shared yet", || {
+        let held = home.json(["held"]);
+        Ok((held["ids"].as_array().map(Vec::len) == Some(2)).then_some(()))
+    })?;
 
     enter("/Germany")?;
     enter("/Germany/Bavaria")?;

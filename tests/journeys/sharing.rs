@@ -2,26 +2,52 @@
 
 use std::fs;
 
-use harness::desktop::{ENTER, Failure, Page};
+use harness::desktop::{ENTER, ESCAPE, Failure, Page};
 use harness::library::Household;
 use harness::pictures::{put, sidecar};
-use harness::session::{Chromium, Kind, Preferences, UiSession};
+use harness::session::{Chromium, Kind, Preferences, UiSession, resize};
 
 use crate::looks::look_at_all_sizes;
 use crate::steps::{
-    click, ids, library_of, named, open_page, until_attribute, until_found, until_gone, until_said,
+    TILES, click, ids, library_of, named, open_page, until_attribute, until_found, until_gone,
+    until_said,
 };
 
 crate::in_window_and_browser! {
-    same: a_caption_from_another_program_waits_until_a_parent_applies_it;
+    same: a_caption_from_another_program_is_at_home_at_once_and_shared_by_a_parent;
 }
 
 const PASSWORD: &str = "blue lake 1965";
 
-fn visit(page: &Page, link: &str, phase: &str) -> Result<(), Failure> {
+pub(crate) fn visit(page: &Page, link: &str, phase: &str) -> Result<(), Failure> {
     page.go("about:blank")?;
     page.go(link)?;
     until_attribute(page, &named("visit"), "data-phase", phase).map(drop)
+}
+
+/// Tells the page that the visitor has returned to it, which spares the wait for its next look at the link.
+pub(crate) fn until_end_is_noticed(page: &Page, phase: &str) -> Result<(), Failure> {
+    page.eval("document.dispatchEvent(new Event('visibilitychange'))")?;
+    until_attribute(page, &named("visit"), "data-phase", phase).map(drop)
+}
+
+/// Imports a panorama into an album.
+pub(crate) fn import_panorama(home: &Household, album: &str) {
+    let file = home.folder("panorama.jpg");
+    let stripes = |x: u32, y: u32| image::Rgb([(x / 24) as u8, (y / 4) as u8, 128]);
+    let panorama = image::RgbImage::from_fn(6000, 1000, stripes);
+    panorama.save(&file).unwrap();
+    home.json(["import", "--album", album, &*file.to_string_lossy()]);
+}
+
+/// Opens the first photo on a phone's screen, and waits for a picture that is high enough to be enlarged.
+pub(crate) fn until_sharp(page: &Page) -> Result<(), Failure> {
+    resize(page, 390, 844)?;
+    click(page, "visit-photo")?;
+    let is_sharp = "return [...document.querySelectorAll('dialog img')].some((one) => one.naturalHeight >= 720)";
+    page.until("a sharp picture", || {
+        Ok((page.eval(is_sharp)? == true).then_some(()))
+    })
 }
 
 /// What the page gets for an address: the status, and the SHA-256 of the body.
@@ -65,7 +91,7 @@ fn send_and_visit(preferences: Preferences) -> Result<(), Failure> {
     let session = UiSession::at(Kind::Browser, household, preferences)?;
     let page = &session.page;
     let home = &session.household;
-    let look = |page, name: &str| {
+    let look = |page: &Page, name: &str| {
         look_at_all_sizes(
             page,
             &format!("{name}-{}", if preferences.dark { "dark" } else { "light" }),
@@ -74,24 +100,13 @@ fn send_and_visit(preferences: Preferences) -> Result<(), Failure> {
     open_page(page, "albums")?;
     click(page, "album-cover")?;
     click(page, "album-share")?;
-    page.wait(&named("link-unreachable"))?;
-    look(page, "link-unreachable")?;
-    click(page, "link-files")?;
-    page.wait(&named("share-save"))?;
-    look(page, "share")?;
-    page.press(&[harness::desktop::ESCAPE])?;
-    until_gone(page, "share-save")?;
-    click(page, "label-menu")?;
-    click(page, "label-export")?;
-    until_said(page, "ask-export", "ZIP")?;
-    look(page, "download-all")?;
-    page.press(&[harness::desktop::ESCAPE])?;
-    until_gone(page, "ask-export")?;
+    look_at_each_recipient(page, look)?;
 
     let address = format!("http://{}", session.address().unwrap_or_default());
     home.run(["household", "--public-address", &address])
         .succeeded();
     click(page, "album-share")?;
+    click(page, "share-to-visitors")?;
     page.type_into(&page.wait(&named("link-password"))?, PASSWORD)?;
     click(page, "link-uploads")?;
     click(page, "link-originals")?;
@@ -148,46 +163,141 @@ fn send_and_visit(preferences: Preferences) -> Result<(), Failure> {
     other.picture("visit-added")?;
     until_found(&session, "", 8)?;
 
-    merge_with_private_album(&session, &all[0], || look(page, "link-consent"))?;
     click(page, "album-share")?;
+    page.wait(&named("link-listed"))?;
+    look(page, "share-with-link")?;
     click(page, "link-revoke")?;
     until_gone(page, "link-listed")?;
+    until_end_is_noticed(&other, "gone")?;
     visit(&other, link, "gone")?;
     look(&other, "visit-gone")?;
-    let brief = home.json(["links", "add", "Home", "--expires", "1s"]);
+    let brief = home.json(["links", "add", "Lake", "--expires", "1s"]);
     page.until("its end", || {
         Ok((home.json(["links"])["links"][0]["expired"] == true).then_some(()))
     })?;
     visit(&other, brief["url"].as_str().unwrap_or_default(), "expired")
 }
 
-/// Merges the open album into one with this photo. The app asks, and is first told no.
-fn merge_with_private_album(
-    session: &UiSession,
-    id: &str,
-    look: impl Fn() -> Result<(), Failure>,
+/// Goes through the answers of the open dialog in a household that cannot make links, and closes it.
+fn look_at_each_recipient(
+    page: &Page,
+    look: impl Fn(&Page, &str) -> Result<(), Failure>,
 ) -> Result<(), Failure> {
-    let page = &session.page;
-    let home = &session.household;
-    home.run(["edit", id, "--add-album", "Home"]).succeeded();
-    click(page, "label-menu")?;
-    click(page, "label-rename")?;
-    let name = page.wait(&named("label-name"))?;
-    page.clear(&name)?;
-    page.type_into(&name, &format!("Home{ENTER}"))?;
-    until_said(page, "link-consent", "Lake")?;
-    look()?;
-    click(page, "link-consent-cancel")?;
-    page.wait("[role=alert].fault")?;
-    until_found(session, "album:Home", 1)?;
-    page.type_into(&name, ENTER)?;
-    click(page, "link-consent-go")?;
-    until_gone(page, "label-name")?;
-    until_said(page, "label-page", "Home")?;
-    until_found(session, "album:Home", 8).map(drop)
+    page.wait(&named("share-to-people"))?;
+    look(page, "share")?;
+    for (recipient, shown) in [
+        ("people", "share-save"),
+        ("visitors", "link-unreachable"),
+        ("self", "export-originals"),
+    ] {
+        click(page, &format!("share-to-{recipient}"))?;
+        page.wait(&named(shown))?;
+        look(page, &format!("share-to-{recipient}"))?;
+        click(page, "share-back")?;
+    }
+    page.press(&[ESCAPE])?;
+    until_gone(page, "share-dialog")
 }
 
-fn a_caption_from_another_program_waits_until_a_parent_applies_it(
+/// Gives the album "Lake" a link through the PC of this session.
+fn link_to_lake(session: &UiSession) -> String {
+    let home = &session.household;
+    let address = format!("http://{}", session.address().unwrap_or_default());
+    home.json(["household", "--public-address", &address]);
+    let link = home.json(["links", "add", "Lake"]);
+    link["url"].as_str().unwrap_or_default().to_owned()
+}
+
+#[test]
+fn visitors_get_only_what_a_parent_shares() -> Result<(), Failure> {
+    add_and_share(Preferences::default())
+}
+
+#[test]
+fn soak_a_parent_shares_in_german_and_dark() -> Result<(), Failure> {
+    add_and_share(Preferences {
+        german: true,
+        dark: true,
+    })
+}
+
+fn add_and_share(preferences: Preferences) -> Result<(), Failure> {
+    let household = library_of(5);
+    let all = ids(&household);
+    household.json(["edit", &all[4], "--add-album", "Lake"]);
+    let session = UiSession::at(Kind::Browser, household, preferences)?;
+    let page = &session.page;
+    let theme = if preferences.dark { "dark" } else { "light" };
+    let look = |name: &str| look_at_all_sizes(page, &format!("{name}-{theme}"));
+    let link = link_to_lake(&session);
+    let (guest, _browser) = Chromium::open(preferences)?;
+    let guest_sees = |count: usize| {
+        visit(&guest, &link, "open")?;
+        assert_eq!(guest.all(&named("visit-photo"))?.len(), count);
+        Ok::<_, Failure>(())
+    };
+    let pick = |id: &str| {
+        click(page, "album-add-photos")?;
+        page.click(&page.wait(&format!("{TILES}[data-photo-id='{id}']"))?)?;
+        click(page, "add-photos-go")
+    };
+    open_page(page, "albums")?;
+    page.click(&page.wait("[data-testid=album-card] a")?)?;
+
+    pick(&all[0])?;
+    until_said(page, "link-consent", "Lake")?;
+    look("link-consent")?;
+    click(page, "link-consent-cancel")?;
+    page.wait("[data-testid=add-photos] [role=alert]")?;
+    until_found(&session, "album:Lake", 1)?;
+    click(page, "add-photos-go")?;
+    click(page, "link-consent-go")?;
+    until_found(&session, "album:Lake", 2)?;
+    guest_sees(2)?;
+
+    for (id, count) in all[1..4].iter().zip(["1", "2", "3"]) {
+        pick(id)?;
+        click(page, "link-consent-add")?;
+        until_attribute(page, &named("unshared"), "data-count", count)?;
+    }
+    guest_sees(2)?;
+    look("unshared")?;
+    click(page, "unshared-show")?;
+    look("unshared-dialog")?;
+    click(page, "held-leave")?;
+    until_attribute(page, &named("unshared"), "data-count", "2")?;
+    click(page, "held-share-all")?;
+    until_gone(page, "unshared")?;
+    guest_sees(4)?;
+    until_found(&session, "album:Lake", 5)?;
+
+    page.click(&page.wait(&format!("{TILES}[data-photo-id='{}']", all[4]))?)?;
+    page.wait(&named("viewer"))?;
+    if page.all(&named("caption-input"))?.is_empty() {
+        click(page, "viewer-info")?;
+    }
+    until_said(page, "caption-shared", "Lake")?;
+    look("caption-shared")?;
+    let caption = page.wait(&named("caption-input"))?;
+    page.type_into(&caption, &format!("The first swim{ENTER}"))?;
+    until_attribute(page, &named("caption-state"), "data-state", "saved")?;
+    guest_sees(4)?;
+    guest.wait("[aria-label='The first swim']").map(drop)
+}
+
+#[test]
+fn a_panorama_is_sharp_through_a_link_that_a_messenger_has_changed() -> Result<(), Failure> {
+    let home = Household::found();
+    import_panorama(&home, "Lake");
+    let session = UiSession::at(Kind::Browser, home, Preferences::default())?;
+    let link = link_to_lake(&session);
+    let page = &session.page;
+    visit(page, &format!("{link}?fbclid=IwAR0"), "open")?;
+    visit(page, &link.replace('#', "?fbclid=IwAR0#"), "open")?;
+    until_sharp(page)
+}
+
+fn a_caption_from_another_program_is_at_home_at_once_and_shared_by_a_parent(
     kind: Kind,
 ) -> Result<(), Failure> {
     let home = Household::found();
@@ -213,15 +323,20 @@ fn a_caption_from_another_program_waits_until_a_parent_applies_it(
     };
     let session = UiSession::at(kind, home, preferences)?;
     let page = &session.page;
-    click(page, "ledger-line")?;
-    until_said(page, "held-changes", "The day before the operation")?;
-    if is_window {
-        session.picture("held-changes")?;
-    } else {
-        look_at_all_sizes(page, "held-changes")?;
-    }
-    click(page, "held-apply-all")?;
-    until_gone(page, "held-changes")?;
     session.household.finds("operation", 3);
-    Ok(())
+    let look = |name: &str| {
+        if is_window {
+            session.picture(name)
+        } else {
+            look_at_all_sizes(page, name)
+        }
+    };
+    click(page, "ledger-line")?;
+    until_said(page, "held-changes", "Lake")?;
+    look("held-changes")?;
+    click(page, "unshared-show")?;
+    until_said(page, "unshared-dialog", "The day before the operation")?;
+    look("held-captions")?;
+    click(page, "held-share-all")?;
+    until_gone(page, "held-changes")
 }
