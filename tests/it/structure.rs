@@ -43,7 +43,7 @@ const DEPENDENCIES: [(&str, &str); 45] = [
     ("recognition", "catalog common core environment formats node pixels search stores vision"),
     ("export", "catalog common core environment formats messages pixels stores vision"),
     ("tidy", "catalog common core environment formats pixels places search stores"),
-    ("sharing", "catalog core environment"),
+    ("sharing", "catalog core environment stores"),
     ("library", "access backup catalog common core environment export formats ingest ingest-pipeline messages node pixels places recognition replication samples search sharing stores tidy vision"),
     ("immich", "common environment http-server library"),
     ("api-types", "common environment library"),

@@ -5,7 +5,7 @@ use harness::library::Household;
 use harness::pictures::Shot;
 use serde_json::json;
 
-use super::lake::{file, import, unshared};
+use super::lake::{caption, file, import, unshared};
 use super::{Visitor, link};
 
 #[test]
@@ -38,6 +38,29 @@ fn a_photo_that_one_pc_shares_and_the_other_takes_away_is_not_on_the_link() {
             );
         }
     }
+}
+
+#[test]
+fn a_removal_reaches_the_link_although_the_other_pcs_value_counts_at_home() {
+    let [(one, at_one), (two, at_two)] = Household::two();
+    let id = import(
+        &one,
+        "1/a.png",
+        &file(1, &caption("Key")),
+        &["--album", "Lake"],
+    );
+    let (secret, _) = link(&one, &at_one, json!({}));
+    house::settle();
+    house::switch_off(at_one);
+    house::switch_off(at_two);
+    one.json(["edit", &id, "--caption", ""]);
+    house::advance(minutes(1));
+    two.json(["edit", &id, "--caption", "Other"]);
+    let nodes = [&two, &one].map(Household::serve);
+    house::advance(minutes(1));
+    one.finds("Other", 1);
+    let page = Visitor::of(&nodes[0], &secret, None).ask("GET", "/photos", b"");
+    assert_eq!(page.json()["photos"][0]["caption"], "");
 }
 
 #[test]

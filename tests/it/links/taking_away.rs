@@ -1,10 +1,10 @@
 //! What the family takes away leaves a link at once, and does not return by itself.
 
 use harness::house;
-use harness::pictures::Shot;
+use harness::pictures::{Shot, put};
 use serde_json::json;
 
-use super::lake::{Lake, caption, file, import, unshared};
+use super::lake::{Lake, caption, file, import, packet, unshared};
 
 #[test]
 fn a_photo_that_has_left_does_not_return_by_itself() {
@@ -124,6 +124,67 @@ fn a_photo_that_another_program_crops_leaves_and_one_that_it_brightens_stays_as_
     import(&lake.home, "Photos/a.png", &shot.cropped(0..80).png(), &[]);
     assert_eq!(lake.visitor.photo(&lake.id, "small").status, 404);
     assert_eq!(unshared(&lake.home)[0][0], "withdrawn");
+}
+
+#[test]
+fn a_caption_that_is_undone_or_loses_words_leaves_the_link() {
+    let lake = Lake::with(&file(1, &caption("Anna, 12 Elm Road, at the lake")));
+    lake.change(&lake.id, "", &json!({ "caption": "Anna at the lake" }));
+    assert_eq!(lake.page()[0]["caption"], "Anna at the lake");
+    lake.change(&lake.id, "?share=yes", &json!({ "caption": "PIN 4711" }));
+    assert!(lake.sends("4711"));
+    lake.home.json(["undo"]);
+    assert!(!lake.sends("4711") && !lake.sends("Elm"));
+}
+
+#[test]
+fn an_original_is_not_sent_with_a_caption_that_its_sidecar_has_replaced() {
+    for (inside, is_original) in [("Key under the mat", false), ("Garden", true)] {
+        let lake = Lake::new();
+        let bytes = file(2, &caption(inside));
+        put(
+            &lake.home.folder("2/b.png.xmp"),
+            &packet(&caption("Garden")),
+        );
+        let id = import(&lake.home, "2/b.png", &bytes, &["--album", "Lake", "--yes"]);
+        assert_eq!(
+            lake.visitor.photo(&id, "download").body == bytes,
+            is_original
+        );
+        assert!(!lake.sends("under the mat"));
+    }
+}
+
+#[test]
+fn turning_a_photo_does_not_publish_a_crop_that_was_reset_at_home() {
+    let lake = Lake::with(&Shot::new(1).png());
+    for adjustments in [json!({ "crop": [0.0, 0.0, 0.5, 1.0] }), json!({})] {
+        lake.change(&lake.id, "", &json!({ "adjustments": adjustments }));
+    }
+    lake.change(
+        &lake.id,
+        "?share=yes",
+        &json!({ "adjustments": { "rotate": 90 } }),
+    );
+    let photo = &lake.page()[0];
+    assert_eq!(json!([photo["width"], photo["height"]]), json!([90, 60]));
+}
+
+#[test]
+fn a_file_that_another_program_has_cropped_is_sent_as_a_copy() {
+    let shot = Shot::new(1).taken_at(Some(1));
+    let lake = Lake::with(&shot.png());
+    let cropped = shot.cropped(0..80).png();
+    let id = import(&lake.home, "Photos/a.png", &cropped, &[]);
+    lake.home.json(["held", "apply", "--all"]);
+    assert_eq!(
+        lake.visitor
+            .photo(&id, "download")
+            .is(200)
+            .header("content-type"),
+        "image/jpeg"
+    );
+    assert_eq!(unshared(&lake.home), json!([]));
 }
 
 #[test]

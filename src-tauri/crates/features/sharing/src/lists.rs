@@ -89,32 +89,43 @@ pub async fn of(sharing: &Sharing, link: LinkId, album: &str) -> Result<Arc<List
     Ok(list)
 }
 
-/// Reads an album and these lists, and withdraws the photos that its search no longer finds.
+/// Reads an album and these lists, and withdraws the photos that its search no longer finds, or for which a cropped
+/// file is shown now.
 pub(crate) async fn compare(
     sharing: &Sharing,
     album: &str,
     links: Vec<LinkId>,
 ) -> Result<Compared> {
-    // The lists come first. A photo that is published between the two reads would otherwise seem to have left.
     let (name, ids) = (album.to_owned(), links.clone());
     let read = move |view: &View| {
-        let lists = ids.iter().map(|link| view.list_entries(*link));
+        let known = view.link_lists()?;
+        let mut lists = Vec::new();
+        for link in &ids {
+            // The album may have got another name since the caller looked.
+            let is_its = known
+                .get(link)
+                .is_some_and(|link| link.album.as_ref() == Some(&name));
+            lists.push(if is_its {
+                view.list_entries(*link)?
+            } else {
+                BTreeMap::new()
+            });
+        }
         Ok((
-            lists.collect::<Result<Vec<_>, _>>()?,
+            view.revision(),
+            lists,
             view.albums()?.remove(&name).unwrap_or_default(),
         ))
     };
-    let (lists, settings) = sharing.read(read).await?;
-    let found_in = |list: &BTreeMap<FileHash, ListEntry>| {
-        let found = list
-            .iter()
-            .filter(|(_, entry)| entry.photo.as_ref().is_some_and(|photo| !photo.is_added));
-        Vec::from_iter(found.map(|(id, _)| *id))
-    };
-    let found = Vec::from_iter(lists.iter().map(found_in));
+    let (revision, lists, settings) = sharing.read(read).await?;
+    let published = lists
+        .iter()
+        .flatten()
+        .filter(|(_, entry)| entry.photo.is_some());
+    let published = Vec::from_iter(published.map(|(id, _)| *id));
     // The new version of a dog's photo is missing from `thing:dog` only until it is analysed, so it has not left.
     // Neither has any photo on a restored PC that has no findings yet.
-    let mut staying = unanalysed(&sharing.searcher, &settings, found.concat(), false).await?;
+    let mut staying = unanalysed(&sharing.searcher, &settings, published, false).await?;
     let members = match albums::members(&sharing.searcher, album, settings.clone()).await {
         // A search stops being valid when its field is removed.
         Err(LibraryError::BadQuery(_)) => {
@@ -130,27 +141,30 @@ pub(crate) async fn compare(
         }
         members => members?,
     };
-    if found.iter().any(|found| !found.is_empty()) && sharing.may_record() {
-        staying.extend(&members);
-        let read = move |view: &View| {
-            let mut withdrawals = Vec::new();
-            for (link, found) in links.into_iter().zip(found) {
-                let mut withdrawn = Vec::new();
-                // A photo that has got another version since the lists were read is found under that one.
-                for id in found.into_iter().filter(|id| !staying.contains(id)) {
-                    withdrawn.extend((view.current(&id)? == id).then_some(id));
+    staying.extend(&members);
+    let mut withdrawals = Vec::new();
+    let view = sharing.view();
+    // If the library has changed between the lists and the search, a photo may only seem to have left.
+    if view.revision() == revision && sharing.may_record() {
+        for (link, list) in links.into_iter().zip(&lists) {
+            let mut withdrawn = Vec::new();
+            for (id, entry) in list.iter().filter(|(id, _)| !staying.contains(id)) {
+                if let Some(photo) = &entry.photo
+                    && view.contains(id)?
+                    && (!photo.is_added || view.still_published(photo)?.is_none())
+                {
+                    withdrawn.push(*id);
                 }
-                withdrawals.push(Publication {
-                    withdrawn,
-                    ..Publication::of(link)
-                });
             }
-            Ok(withdrawals)
-        };
-        let withdrawals = sharing.read(read).await?;
-        // Visitors do not get these photos either way, and the next reader tries again.
-        let _ = publishing::write(sharing, withdrawals).await;
+            withdrawals.push(Publication {
+                withdrawn,
+                ..Publication::of(link)
+            });
+        }
     }
+    drop(view);
+    // Visitors do not get these photos either way, and the next reader tries again.
+    let _ = publishing::write(sharing, withdrawals).await;
     Ok(Compared {
         settings,
         members,

@@ -1,8 +1,10 @@
 //! Turns a published photo into the record from which previews and copies are made for other people.
 
-use kinfolio_catalog::{FileHash, PhotoFile, PublishedPhoto, View};
+use kinfolio_catalog::narrowing::has_nothing_removed;
+use kinfolio_catalog::{FileHash, PhotoFile, PublishedPhoto, View, version};
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
+use kinfolio_stores::read_own_values;
 
 /// A photo as other people get it.
 #[derive(Clone, Debug)]
@@ -11,8 +13,8 @@ pub struct Shown {
     pub id: FileHash,
     /// The record of the file to draw it from, with the published values in place of the family's.
     pub photo: PhotoFile,
-    /// Whether that file may be sent as it is, by a link that allows originals.
-    pub is_file_published: bool,
+    /// What is left of the published photo.
+    published: PublishedPhoto,
 }
 
 /// `None` if the photo has been taken away. It blocks.
@@ -38,9 +40,7 @@ pub fn of(core: &Core, view: &View, published: &PublishedPhoto) -> Result<Option
     }
     Ok(Some(Shown {
         id: left.file,
-        is_file_published: left.has_original
-            && photo.id == left.file
-            && view.may_send_original(&left, &now)?,
+        published: left.clone(),
         photo: PhotoFile {
             adjustments,
             caption: left.caption,
@@ -49,6 +49,35 @@ pub fn of(core: &Core, view: &View, published: &PublishedPhoto) -> Result<Option
             ..photo
         },
     }))
+}
+
+impl Shown {
+    /// Whether its file may be sent as it is. It blocks.
+    ///
+    /// # Errors
+    /// The catalogue cannot be read.
+    pub fn has_original(&self, core: &Core, view: &View) -> Result<bool> {
+        let Some((left, now)) = view.still_published(&self.published)? else {
+            return Ok(false);
+        };
+        if !left.has_original
+            || self.photo.id != left.file
+            || !view.may_send_original(&left, &now)?
+        {
+            return Ok(false);
+        }
+        // The ledger has a sidecar's caption and position. The file may have others, which the family has never seen.
+        if view
+            .added(&left.file)?
+            .is_some_and(|added| added.into_values().has_sidecar)
+        {
+            let inside = read_own_values(&core.stores().originals, left.file, &self.photo.name);
+            return Ok(inside.is_some_and(|inside| {
+                has_nothing_removed(&version::checked(inside), &left, &now)
+            }));
+        }
+        Ok(true)
+    }
 }
 
 /// Without a hash of the picture data, equal previews say nothing about the other frames of a GIF.

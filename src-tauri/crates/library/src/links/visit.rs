@@ -159,12 +159,22 @@ impl Visit {
     }
 
     /// What this visitor's download of a photo is for.
-    pub fn purpose(&self, shown: &Shown) -> Purpose {
-        match (self.listed.link.originals, shown.is_file_published) {
-            (true, true) => Purpose::LinkOriginals,
-            (true, false) => Purpose::LinkCopy,
-            (false, _) => Purpose::LinkDownload,
+    ///
+    /// # Errors
+    /// The catalogue cannot be read.
+    pub async fn purpose(&self, library: &Library, shown: Shown) -> Result<Purpose> {
+        if !self.listed.link.originals {
+            return Ok(Purpose::LinkDownload);
         }
+        let core = library.core().clone();
+        let has_original = library
+            .core()
+            .read(move |view| shown.has_original(&core, view));
+        Ok(if has_original.await? {
+            Purpose::LinkOriginals
+        } else {
+            Purpose::LinkCopy
+        })
     }
 
     /// All published photos as one ZIP.
@@ -332,9 +342,10 @@ impl DownloadPermit for Download {
             Ok(visit) => visit.list(&self.library).await?,
             Err(_) => self.list.clone(),
         };
-        let shown = shown_in(&self.library, &list, id).await?;
-        Ok(shown
-            .map(|shown| (self.visit.purpose(&shown), shown))
-            .map(|(purpose, shown)| (shown.photo, purpose)))
+        let Some(shown) = shown_in(&self.library, &list, id).await? else {
+            return Ok(None);
+        };
+        let purpose = self.visit.purpose(&self.library, shown.clone()).await?;
+        Ok(Some((shown.photo, purpose)))
     }
 }

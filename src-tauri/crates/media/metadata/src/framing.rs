@@ -63,6 +63,12 @@ impl Framing {
         })
     }
 
+    /// Whether no turn makes it look like the other picture.
+    pub fn is_mirrored(self) -> bool {
+        let is_flipped = |[first, second]: [i32; 2]| first > second;
+        self.is_swapped ^ is_flipped(self.across) ^ is_flipped(self.down)
+    }
+
     /// Whether all of it lies in the other picture.
     pub fn is_inside(self) -> bool {
         let mut edges = self.across.into_iter().chain(self.down);

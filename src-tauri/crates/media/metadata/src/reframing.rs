@@ -93,6 +93,11 @@ impl Reframing {
         self.framing().is_some_and(Framing::is_inside)
     }
 
+    /// Whether the other version is a mirror image of the first.
+    pub fn mirrors(self) -> bool {
+        self.framing().is_some_and(Framing::is_mirrored)
+    }
+
     /// The same part of the picture. `None` if the other version lacks it, or if its place there is unknown.
     pub fn of_area(self, area: Area) -> Option<Area> {
         self.framing()?.of_area(area)

@@ -13,12 +13,12 @@ use kinfolio_formats::sniff::Format;
 use kinfolio_formats::taken::{DateSources, Evidence, FileDates};
 use kinfolio_formats::xmp::packed;
 use kinfolio_metadata::{
-    Contents, Exposure, FileHash, Kind, Metadata, Position, Precision, READING_REVISION, Taken,
-    TakenSource, WallTime,
+    Contents, Exposure, FileHash, FileValues, Kind, Metadata, Position, Precision,
+    READING_REVISION, Taken, TakenSource, WallTime,
 };
 use kinfolio_pixels::source::Source;
 
-use crate::metadata::{Read, contents_of, inspect, or, place, read};
+use crate::metadata::{Read, contents_of, inspect, or, place, read, values_of};
 use crate::original_check;
 use crate::original_store::{OriginalError, OriginalStore};
 use crate::preview_store::{PreviewError, PreviewStore};
@@ -131,6 +131,21 @@ pub fn read_contents(
     original_check::inspect(originals, id, size)
         .is_none()
         .then_some(contents)
+}
+
+/// The values inside an original, without those of its sidecar. `None` if it is not on this device.
+pub fn read_own_values(originals: &OriginalStore, id: FileHash, name: &str) -> Option<FileValues> {
+    let size = originals.len(&id).ok()??;
+    let file = FileDates {
+        name,
+        modified: None,
+        zone: &TimeZone::UTC,
+    };
+    Some(values_of(
+        Source::new(&originals.path(&id), size, None),
+        &file,
+        SidecarDetails::default(),
+    ))
 }
 
 /// Reads a stored original of which there is no record, and makes its previews. `zone` is for dates in UTC.

@@ -2,12 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use kinfolio_edits::narrowing::has_nothing_removed;
 use kinfolio_edits::publication::{LinkId, ListEntry, PublishedList, PublishedPhoto};
 
 use crate::household::read_or_default;
 use crate::storage::ReadableTable;
 use crate::tables::{Id, Link};
-use crate::{CatalogError, EditId, FileHash, LabelKind, PhotoFile, Reframing, View, row, tables};
+use crate::{
+    CatalogError, EditId, FileHash, LabelKind, PhotoAdded, PhotoFile, Reframing, View, row, tables,
+};
 
 /// Links with what is known of their lists.
 pub(super) type Lists = BTreeMap<[u8; 8], PublishedList>;
@@ -156,15 +159,23 @@ impl View {
         Ok(rows.and_then(|(from, to)| to.reframing_from(&from)))
     }
 
-    /// Whether the published file [has only](crate::PhotoAdded::has_only) values that the photo still has.
+    /// Whether the published file [has nothing](has_nothing_removed) that the photo has lost, as far as the ledger
+    /// knows. A file that another program has cropped may still have the whole picture as its thumbnail.
     pub fn may_send_original(
         &self,
         published: &PublishedPhoto,
         now: &PhotoFile,
     ) -> Result<bool, CatalogError> {
-        Ok(self
-            .added(&published.file)?
-            .is_some_and(|file| file.has_only(published, now)))
+        for earlier in now.versions.iter().take_while(|id| **id != published.file) {
+            if self
+                .reframing(earlier, &published.file)?
+                .is_some_and(|by| !by.keeps_whole_picture())
+            {
+                return Ok(false);
+            }
+        }
+        let inside = self.added(&published.file)?.map(PhotoAdded::into_values);
+        Ok(inside.is_some_and(|inside| has_nothing_removed(&inside, published, now)))
     }
 
     /// What is [left](PublishedPhoto::narrowed) of a published photo, and the record of its current version.
@@ -175,6 +186,15 @@ impl View {
         let Some(now) = self.photo(&self.current(&published.file)?)? else {
             return Ok(None);
         };
+        // Another file can come to be shown for the photo, such as an iPhone's cropped `IMG_E0001.JPG`.
+        let shown = self.files_of_photo(&now.id)?[0];
+        if shown != now.id
+            && self
+                .photo(&shown)?
+                .is_none_or(|shown| shown.may_be_cropped())
+        {
+            return Ok(None);
+        }
         let reframing = self.reframing(&published.file, &now.id)?;
         Ok(published.narrowed(&now, reframing).map(|left| (left, now)))
     }

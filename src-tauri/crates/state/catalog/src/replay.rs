@@ -40,6 +40,8 @@ pub(super) struct Replay<'t> {
     pub(super) state: Tables<'t>,
     levels: Levels,
     lists: Lists,
+    /// While an undo is applied and there are lists: the captions that it has replaced.
+    undone_captions: Option<BTreeMap<FileHash, String>>,
     /// See [`tables::NEXT_EXPIRY_KEY`].
     next_expiry_ms: Option<i64>,
     working: BTreeMap<FileHash, Box<Working>>,
@@ -78,6 +80,7 @@ impl<'t> Replay<'t> {
             levels: state.row(tables::LEVELS_KEY)?,
             lists: state.row(tables::LISTS_KEY)?,
             next_expiry_ms: state.row(tables::NEXT_EXPIRY_KEY)?,
+            undone_captions: None,
             state,
             working: BTreeMap::new(),
             remembered: 0,
@@ -271,6 +274,13 @@ impl<'t> Replay<'t> {
     fn store(&mut self) -> Result<(), CatalogError> {
         let mut changed = std::mem::take(&mut self.working);
         changed.retain(|_, photo| photo.before.as_ref() != Some(&photo.now));
+        if let Some(captions) = &mut self.undone_captions {
+            for (id, photo) in &changed {
+                let before = photo.before.as_ref().map(|row| row.annotations.caption());
+                let replaced = before.filter(|before| *before != photo.now.annotations.caption());
+                captions.extend(replaced.map(|caption| (*id, caption.to_owned())));
+            }
+        }
         self.remembered = 0;
         self.stored.extend(changed.keys());
         self.state.put_photos(&changed)

@@ -319,10 +319,10 @@ impl Guard {
         for edit in kinfolio_catalog::library_edits(batch) {
             match edit {
                 LibraryEdit::Reported(report) if !self.has_reported(signer)? => {
-                    self.reports.push((signer, report))
+                    self.reports.push((signer, report));
                 }
                 LibraryEdit::Purged { photos } => {
-                    self.purged.entry(signer).or_default().extend(photos)
+                    self.purged.entry(signer).or_default().extend(photos);
                 }
                 _ => {}
             }

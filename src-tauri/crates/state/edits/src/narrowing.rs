@@ -3,9 +3,9 @@
 //! For example, a caption that Lightroom writes into a shared photo changes nothing for visitors, but they no longer
 //! read a caption that the family has removed.
 
-use kinfolio_metadata::{Adjustments, Crop, Kind, Reframing};
+use kinfolio_metadata::{Adjustments, Crop, FileValues, Kind, Reframing, Variant};
 
-use crate::payload::PhotoAdded;
+use crate::payload::{PhotoAdded, PhotoChange};
 use crate::photo::PhotoFile;
 use crate::publication::PublishedPhoto;
 
@@ -32,7 +32,7 @@ impl PublishedPhoto {
     /// that of `now`. Returns `None` if the photo leaves the link.
     ///
     /// The result never has anything that was not published. A replaced caption therefore stays until somebody shares
-    /// the new one, but "At the lake, the key is under the mat" follows when it is shortened to "At the lake".
+    /// the new one, but "Anna, 12 Elm Road, at the lake" follows when it is shortened to "Anna at the lake".
     pub fn narrowed(&self, now: &PhotoFile, reframing: Option<Reframing>) -> Option<Self> {
         if !may_be_shown(now) {
             return None;
@@ -43,58 +43,92 @@ impl PublishedPhoto {
             // still sees all that visitors see of it.
             Some(by) => {
                 let is_kept = by.keeps_whole_picture()
-                    && (is_whole(now.adjustments) || {
+                    && if by.mirrors() {
+                        is_whole(self.adjustments) && is_whole(now.adjustments)
+                    } else {
                         let moved = by.of_adjustments(self.adjustments);
                         within(moved, now.adjustments) == Some(moved)
-                    });
+                    };
                 is_kept.then_some(self.adjustments)?
             }
         };
-        let is_shortened = self.caption.contains(&now.caption);
         Some(Self {
             adjustments,
-            caption: if is_shortened {
-                &now.caption
-            } else {
-                &self.caption
-            }
-            .clone(),
+            caption: self.caption_beside(&now.caption),
             position: self.position.filter(|at| now.position == Some(*at)),
             ..*self
         })
     }
+
+    /// What is left of it after a person's change of its version, whether or not that counts at home. For example, the
+    /// laptop removes a caption while the server replaces it. Visitors must not go on reading what neither has.
+    pub fn narrowed_by(&self, change: &PhotoChange) -> Option<Self> {
+        let caption = change.caption.as_ref().unwrap_or(&self.caption);
+        Some(Self {
+            adjustments: within(self.adjustments, change.adjustments.unwrap_or_default())?,
+            caption: self.caption_beside(caption),
+            position: self
+                .position
+                .filter(|at| change.position.is_none_or(|set| set == Some(*at))),
+            ..*self
+        })
+    }
+
+    /// The family's caption if it only leaves out something of the published one, and otherwise that.
+    pub fn caption_beside(&self, now: &str) -> String {
+        let mut published = words(&self.caption);
+        let has_fewer_words = words(now).all(|word| published.any(|own| own == word))
+            && now
+                .chars()
+                .all(|letter| letter.is_whitespace() || self.caption.contains(letter));
+        if has_fewer_words || self.caption.contains(now) {
+            now
+        } else {
+            &self.caption
+        }
+        .to_owned()
+    }
+}
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|letter: char| !letter.is_alphanumeric())
+        .filter(|word| !word.is_empty())
+}
+
+/// Whether a file with these values contains no caption, title, position or name that the photo has lost. For example,
+/// the family removes the position of a photo that was taken at home, and the camera's file still has it.
+pub fn has_nothing_removed(
+    inside: &FileValues,
+    published: &PublishedPhoto,
+    now: &PhotoFile,
+) -> bool {
+    (inside.caption.is_empty() || inside.caption == published.caption)
+        && (inside.title.is_empty() || inside.title == now.title)
+        && [None, published.position].contains(&inside.position)
+        && inside.people.iter().all(|name| now.people.contains(name))
+}
+
+impl PhotoFile {
+    /// Whether it may show less than the other files of its photo.
+    pub fn may_be_cropped(&self) -> bool {
+        self.metadata.grouping.variant == Variant::Edited || !is_whole(self.adjustments)
+    }
 }
 
 impl PhotoAdded {
-    /// Whether this published file contains no caption, title, position or name that the photo has lost. For example,
-    /// the family removes the position of a photo that was taken at home, and the camera's file still has it.
-    pub fn has_only(&self, published: &PublishedPhoto, now: &PhotoFile) -> bool {
-        let values = self
-            .metadata
-            .contents
-            .as_ref()
-            .map(|contents| &contents.values);
-        let (caption, title, position, people) = match values {
-            Some(inside) => (
-                &inside.caption,
-                &inside.title,
-                inside.position,
-                &inside.people,
-            ),
-            None => (
-                &self.caption,
-                &self.metadata.title,
-                self.metadata.position,
-                &self.people,
-            ),
-        };
-        // What a program has written into a changed file is unknown if its sidecar was read instead.
-        let is_first = now.versions.first().is_none_or(|first| *first == self.id);
-        (is_first || !values.is_some_and(|inside| inside.has_sidecar))
-            && (caption.is_empty() || *caption == published.caption)
-            && (title.is_empty() || *title == now.title)
-            && [None, published.position].contains(&position)
-            && people.iter().all(|name| now.people.contains(name))
+    /// What the file said when it was added, together with its sidecar.
+    pub fn into_values(self) -> FileValues {
+        match self.metadata.contents {
+            Some(contents) => contents.values,
+            None => FileValues {
+                caption: self.caption,
+                title: self.metadata.title,
+                position: self.metadata.position,
+                people: self.people,
+                has_sidecar: !self.sidecar.is_empty(),
+                ..FileValues::default()
+            },
+        }
     }
 }
 

@@ -186,7 +186,13 @@ pub(crate) async fn shared_photo(
 ) -> Result<Response, Problem> {
     let visit = resume(&library, &client, link, &headers)?;
     let shown = visit.photo(&library, id).await.map_err(for_visitor)?;
-    let purpose = visit.purpose(&shown);
+    let purpose = match version {
+        Version::Download => visit
+            .purpose(&library, shown.clone())
+            .await
+            .map_err(|error| for_visitor(error.into()))?,
+        _ => Purpose::LinkDownload,
+    };
     for_other_people(&library, shown.photo, version, purpose, &headers).await
 }
 

@@ -5,11 +5,12 @@
 //!
 //! If one device publishes a photo while another takes it away, visitors do not get it, whichever edit comes first.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kinfolio_edits::album::AlbumSetting;
 use kinfolio_edits::cloud_link::Step;
 use kinfolio_edits::merge::Writer;
+use kinfolio_edits::narrowing::has_nothing_removed;
 use kinfolio_edits::publication::{LinkId, ListEntry, Publication, PublishedList, PublishedPhoto};
 
 use super::{EditOrigin, Replay, levels};
@@ -36,15 +37,36 @@ struct Target {
 }
 
 impl Target {
-    /// Whether the author of a change meant its photos to go. The change may have no effect at home: adding a photo to
-    /// an album counts more than removing it without knowing of that.
-    fn is_taken_away_by(&self, change: &PhotoChange) -> bool {
-        change.hidden == Some(true)
-            || change.trash == Some(true)
-            || self
-                .album
-                .iter()
-                .any(|album| change.remove_albums.contains(album))
+    /// What is left of a photo by what the author of a change meant. The change may have no effect at home: adding a
+    /// photo to an album counts more than removing it without knowing of that.
+    fn left_by(
+        &self,
+        photo: &PublishedPhoto,
+        change: &PhotoChange,
+        current: &FileHash,
+    ) -> Option<PublishedPhoto> {
+        let is_removed = self
+            .album
+            .iter()
+            .any(|album| change.remove_albums.contains(album));
+        if is_removed || change.hidden == Some(true) || change.trash == Some(true) {
+            return None;
+        }
+        // A crop of another version says nothing about the published one.
+        let adjustments = change.adjustments.filter(|_| photo.file == *current);
+        photo.narrowed_by(&PhotoChange {
+            adjustments,
+            ..change.clone()
+        })
+    }
+
+    /// `left`, unless that is less than the files in a cloud have.
+    fn keeps(
+        &self,
+        published: &PublishedPhoto,
+        left: Option<PublishedPhoto>,
+    ) -> Option<PublishedPhoto> {
+        left.filter(|left| left == published || !self.is_in_cloud)
     }
 }
 
@@ -221,8 +243,13 @@ impl Replay<'_> {
             self.state.remove_list_entry(target.link, &version)?;
         }
         let photo = match row {
-            Some(_) if self.was_taken_away_unseen(place, target, &current)? => None,
-            Some(row) => self.left_of(target, &photo, &current, &row)?,
+            Some(row) => {
+                let mut left = self.left_of(target, &photo, &current, &row)?;
+                for change in self.unseen_changes(place, &current)? {
+                    left = left.and_then(|left| target.left_by(&left, &change, &current));
+                }
+                target.keeps(&photo, left)
+            }
             None => Some(photo),
         };
         let entry = ListEntry {
@@ -233,23 +260,23 @@ impl Replay<'_> {
         self.state.put_list_entry(target.link, &file, &entry)
     }
 
-    fn was_taken_away_unseen(
+    /// The changes of a photo that the author of an edit had not seen.
+    fn unseen_changes(
         &self,
         place: &EditOrigin,
-        target: &Target,
         id: &FileHash,
-    ) -> Result<bool, CatalogError> {
+    ) -> Result<Vec<PhotoChange>, CatalogError> {
+        let mut changes = Vec::new();
         for row in self.state.history_above(id, place.author.seen.height)? {
             if matches!(row.what, HistoryKind::Changed { .. })
                 && !place.author.has_seen(&row.by)
                 && let Some(payload) = self.state.payload(row.by.position())?
                 && let Ok(LibraryEdit::Change { change, .. }) = LibraryEdit::decode(&payload)
-                && target.is_taken_away_by(&change)
             {
-                return Ok(true);
+                changes.push(change);
             }
         }
-        Ok(false)
+        Ok(changes)
     }
 
     /// Leaves out a `change` of a photo, or without one the whole photo. What another device has published meanwhile
@@ -292,6 +319,7 @@ impl Replay<'_> {
             }
             _ => None,
         };
+        self.undone_captions = matches!(edit, LibraryEdit::Undo(_)).then(BTreeMap::new);
         let stored = self.stored.len();
         Ok(Some(Watch { stored, change }))
     }
@@ -308,6 +336,7 @@ impl Replay<'_> {
             changed.extend(self.state.files_of_photo(&self.state.current(id)?)?);
         }
         let targets = self.targets()?;
+        let undone_captions = self.undone_captions.take().unwrap_or_default();
         for id in changed {
             let (current, Some(row), versions) = self.versions_of(&id)? else {
                 continue;
@@ -319,10 +348,17 @@ impl Replay<'_> {
             for target in &targets {
                 for (file, mut entry) in self.state.list_entries(target.link, &versions)? {
                     let Some(photo) = &entry.photo else { continue };
-                    let left = match change {
-                        Some((_, change)) if target.is_taken_away_by(change) => None,
-                        _ => self.left_of(target, photo, &current, &row)?,
-                    };
+                    let mut left = self.left_of(target, photo, &current, &row)?;
+                    if let Some((_, change)) = change {
+                        left = left.and_then(|left| target.left_by(&left, change, &current));
+                    }
+                    // Whoever undoes a caption wants it gone, also if an earlier one takes its place at home.
+                    if let Some(left) = &mut left
+                        && undone_captions.get(&current) == Some(&left.caption)
+                    {
+                        left.caption.clear();
+                    }
+                    let left = target.keeps(photo, left);
                     if left.is_none() {
                         (entry.left_out, entry.by) = (None, place.author.stamp);
                     }
@@ -362,9 +398,13 @@ impl Replay<'_> {
                 .map(|published| self.state.payload(published.facts))
                 .transpose()?;
             let added = LibraryEdit::decode(&facts.flatten().unwrap_or_default());
-            left.has_original =
-                matches!(added, Ok(LibraryEdit::PhotoAdded(file)) if file.has_only(left, &now));
+            left.has_original = match added {
+                Ok(LibraryEdit::PhotoAdded(file)) => {
+                    has_nothing_removed(&file.into_values(), left, &now)
+                }
+                _ => false,
+            };
         }
-        Ok(left.filter(|left| is_in_album && (left == photo || !target.is_in_cloud)))
+        Ok(left.filter(|_| is_in_album))
     }
 }

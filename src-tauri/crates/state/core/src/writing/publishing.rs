@@ -227,7 +227,11 @@ fn updates(
             photo.has_original = now.has_original;
         } else if change.adjustments.is_some() && view.reframing(&photo.file, &now.file)?.is_none()
         {
-            photo.adjustments = now.adjustments;
+            // Turning a photo does not publish a crop that was reset at home before.
+            let earlier = before.adjustments(&now.file)?;
+            let turns = (1..4).find(|turns| earlier.turned(*turns) == now.adjustments);
+            photo.adjustments =
+                turns.map_or(now.adjustments, |turns| photo.adjustments.turned(turns));
         }
         photo.caption = change
             .caption
