@@ -189,7 +189,7 @@ fn a_panorama_is_sharp_through_a_cloud_link_that_a_renamed_album_still_has() -> 
 {
     let store = Emulator::start(Cloud::Azure);
     let home = Household::found();
-    import_panorama(&home, ALBUM);
+    import_panorama(&home, ALBUM)?;
     let session = UiSession::at(Kind::Browser, home, Preferences::default())?;
     let link = link_in_size(&session, &store, None)?;
     let page = &session.page;

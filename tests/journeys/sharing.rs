@@ -32,12 +32,13 @@ pub(crate) fn until_end_is_noticed(page: &Page, phase: &str) -> Result<(), Failu
 }
 
 /// Imports a panorama into an album.
-pub(crate) fn import_panorama(home: &Household, album: &str) {
+pub(crate) fn import_panorama(home: &Household, album: &str) -> Result<(), Failure> {
     let file = home.folder("panorama.jpg");
     let stripes = |x: u32, y: u32| image::Rgb([(x / 24) as u8, (y / 4) as u8, 128]);
     let panorama = image::RgbImage::from_fn(6000, 1000, stripes);
-    panorama.save(&file).unwrap();
+    panorama.save(&file)?;
     home.json(["import", "--album", album, &*file.to_string_lossy()]);
+    Ok(())
 }
 
 /// Opens the first photo on a phone's screen, and waits for a picture that is high enough to be enlarged.
@@ -288,7 +289,7 @@ fn add_and_share(preferences: Preferences) -> Result<(), Failure> {
 #[test]
 fn a_panorama_is_sharp_through_a_link_that_a_messenger_has_changed() -> Result<(), Failure> {
     let home = Household::found();
-    import_panorama(&home, "Lake");
+    import_panorama(&home, "Lake")?;
     let session = UiSession::at(Kind::Browser, home, Preferences::default())?;
     let link = link_to_lake(&session);
     let page = &session.page;

@@ -70,7 +70,7 @@ fn what_is_accepted_before_a_restored_pcs_first_change_reaches_its_photos() {
     // The order of the copies once depended on a random number that each start of the PC draws.
     for photo in &hidden {
         on(&pc, |_| {
-            edit(&pc, photo, &["--hide", "off", "--add-tag", "late"])
+            edit(&pc, photo, &["--hide", "off", "--add-tag", "late"]);
         });
     }
     let (new, _) = backup.try_restore("New", &[]);

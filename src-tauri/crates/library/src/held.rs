@@ -2,6 +2,7 @@
 //! photo. Both are listed and answered together.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use kinfolio_catalog::{FileHash, Held, HeldId, LibraryEdit, View};
 use kinfolio_core::error::Result;
@@ -71,12 +72,11 @@ pub async fn list(
         None if only_new => (List::default(), None),
         None => (held_edits(library, limit).await?, None),
     };
-    list.unshared = unshared::list(&library.inner.sharing, album.as_deref()).await?;
-    list.unshared
-        .retain(|change| !only_new || change.why == unshared::Why::New);
-    list.ids
-        .extend(list.unshared.iter().map(|change| change.id));
-    list.unshared.truncate(limit - list.first.len());
+    let mut changes = unshared::list(&library.inner.sharing, album.as_deref()).await?;
+    changes.retain(|change| !only_new || change.why == unshared::Why::New);
+    list.ids.extend(changes.iter().map(|change| change.id));
+    let first = changes.into_iter().take(limit - list.first.len());
+    list.unshared = first.map(Arc::unwrap_or_clone).collect();
     Ok(list)
 }
 

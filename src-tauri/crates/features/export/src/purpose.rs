@@ -7,8 +7,8 @@
 /// The longest edge of a visitor's picture for a whole screen, in pixels.
 const SCREEN_PX: u32 = 2560;
 
-/// Its shortest edge has at least this many, so that a panorama stays sharp when it is enlarged.
-const SCREEN_SHORT_PX: u32 = 1080;
+/// A picture whose longest edge is more than this many times its shortest one is a panorama.
+const PANORAMA_RATIO: f64 = 2.4;
 
 /// Phones cannot show a picture with a longer edge.
 const SCREEN_PX_MAX: u32 = 16_384;
@@ -76,10 +76,16 @@ pub(crate) struct Keeps {
 
 impl Purpose {
     /// A visitor looks at a picture of this size in the browser.
-    pub fn link_screen((width, height): (u32, u32)) -> Self {
+    pub fn link_screen(size: (u32, u32)) -> Self {
+        Self::link_small(size, SCREEN_PX)
+    }
+
+    /// A visitor gets a picture of this size with at most `edge` pixels. A panorama gets more, so that it stays sharp
+    /// when it is enlarged.
+    pub fn link_small((width, height): (u32, u32), edge: u32) -> Self {
         let ratio = f64::from(width.max(height)) / f64::from(width.min(height).max(1));
-        let edge = (f64::from(SCREEN_SHORT_PX) * ratio) as u32;
-        Self::LinkSmall(edge.clamp(SCREEN_PX, SCREEN_PX_MAX))
+        let longer = (f64::from(edge) * ratio / PANORAMA_RATIO) as u32;
+        Self::LinkSmall(longer.min(SCREEN_PX_MAX).max(edge))
     }
 
     /// The row of the table for this purpose.

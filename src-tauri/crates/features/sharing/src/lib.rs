@@ -5,6 +5,7 @@
 //! `docs/internals/sharing.md` has the rules.
 
 pub mod lists;
+mod remembered;
 pub mod shown;
 pub mod unshared;
 mod watching;
@@ -26,6 +27,7 @@ pub struct Sharing {
 
 struct State {
     lists: lists::Cache,
+    remembered: tokio::sync::Mutex<remembered::Remembered>,
     /// How many changes were not shared yet when that was last looked at.
     unshared: AtomicU64,
     /// It is called when that number has changed.
@@ -40,6 +42,7 @@ impl Sharing {
             searcher: searcher.showing_hidden(false),
             state: Arc::new(State {
                 lists: lists::Cache::default(),
+                remembered: Default::default(),
                 unshared: AtomicU64::new(0),
                 listener,
                 is_node,

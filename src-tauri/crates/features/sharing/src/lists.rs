@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use kinfolio_catalog::album::Album;
 use kinfolio_catalog::narrowing::may_be_shown;
-use kinfolio_catalog::publication::ListEntry;
+use kinfolio_catalog::publication::{ListEntry, PublishedList};
 use kinfolio_catalog::{FileHash, LinkId, Publication, PublishedPhoto, Revision, View};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::reading::albums;
@@ -48,7 +48,7 @@ type Cached = (Revision, Instant, Arc<List>);
 /// An album beside the lists of some of its links.
 pub(crate) struct Compared {
     pub(crate) settings: Album,
-    /// The album's photos, in its order.
+    /// The album's photos, the newest first.
     pub(crate) members: Vec<FileHash>,
     /// The entries of each link.
     pub(crate) lists: Vec<BTreeMap<FileHash, ListEntry>>,
@@ -68,7 +68,9 @@ pub async fn of(sharing: &Sharing, link: LinkId, album: &str) -> Result<Arc<List
         return Ok(list.clone());
     }
     let Compared {
-        mut members, lists, ..
+        settings,
+        mut members,
+        lists,
     } = compare(sharing, album, vec![link]).await?;
     let published = lists
         .into_iter()
@@ -77,10 +79,10 @@ pub async fn of(sharing: &Sharing, link: LinkId, album: &str) -> Result<Arc<List
     let mut published = HashMap::<_, _>::from_iter(published);
     let photos = HashMap::from_iter(members.iter().filter_map(|id| published.remove_entry(id)));
     members.retain(|id| photos.contains_key(id));
-    let list = Arc::new(List {
-        order: members,
-        photos,
-    });
+    let order = sharing
+        .read(move |view| albums::in_order(view, &settings, members))
+        .await?;
+    let list = Arc::new(List { order, photos });
     let mut cache = cache.lock();
     if cache.len() >= CACHED_MAX {
         cache.clear();
@@ -126,18 +128,10 @@ pub(crate) async fn compare(
     // The new version of a dog's photo is missing from `thing:dog` only until it is analysed, so it has not left.
     // Neither has any photo on a restored PC that has no findings yet.
     let mut staying = unanalysed(&sharing.searcher, &settings, published, false).await?;
-    let members = match albums::members(&sharing.searcher, album, settings.clone()).await {
+    let members = match albums::newest_first(&sharing.searcher, album, &settings).await {
         // A search stops being valid when its field is removed.
         Err(LibraryError::BadQuery(_)) => {
-            albums::members(
-                &sharing.searcher,
-                album,
-                Album {
-                    search: None,
-                    ..settings.clone()
-                },
-            )
-            .await?
+            albums::newest_first(&sharing.searcher, album, &Album::default()).await?
         }
         members => members?,
     };
@@ -273,9 +267,18 @@ pub async fn publication(
 /// # Errors
 /// The catalogue or the index cannot be read.
 pub async fn follow_searches(sharing: &Sharing) -> Result<()> {
+    follow_searches_of(sharing, |_| true).await
+}
+
+/// The same for some links.
+pub(crate) async fn follow_searches_of(
+    sharing: &Sharing,
+    is_meant: fn(&PublishedList) -> bool,
+) -> Result<()> {
     let view = sharing.view();
-    let (albums, lists) = (view.albums()?, view.link_lists()?);
+    let (albums, mut lists) = (view.albums()?, view.link_lists()?);
     drop(view);
+    lists.retain(|_, link| is_meant(&link.list));
     for (name, _) in albums.iter().filter(|(_, album)| album.search.is_some()) {
         let links = lists
             .iter()

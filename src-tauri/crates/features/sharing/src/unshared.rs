@@ -5,6 +5,7 @@
 //! If Lightroom writes another caption meanwhile, that is a new change.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
 use kinfolio_catalog::narrowing::may_be_shown;
@@ -20,6 +21,7 @@ use sha2::{Digest, Sha256};
 
 use crate::Sharing;
 use crate::lists::{self, Compared, PHOTOS_PER_STEP};
+use crate::remembered::Comparisons;
 use crate::shown::has_same_picture;
 
 /// A change that the visitors of an album do not get.
@@ -143,14 +145,20 @@ fn id_of_photo(album: &str, photo: &PublishedPhoto) -> HeldId {
     ])
 }
 
-/// The changes of one album, or of all. They are by album, and in each album's order.
+/// The changes of one album, or of all. They are by album, and the oldest photo comes first.
 ///
 /// # Errors
 /// The catalogue or the index cannot be read.
-pub async fn list(sharing: &Sharing, only: Option<&str>) -> Result<Vec<Change>> {
+pub async fn list(sharing: &Sharing, only: Option<&str>) -> Result<Vec<Arc<Change>>> {
+    let mut remembered = sharing.state.remembered.lock().await;
+    let before = std::mem::take(&mut *remembered);
+    *remembered = sharing.read(move |view| before.follow(view)).await?;
     let view = sharing.view();
     let (mut all, lists) = (audiences(&view)?, view.link_lists()?);
     drop(view);
+    remembered
+        .albums
+        .retain(|album, _| all.iter().any(|audience| audience.album == *album));
     all.retain(|audience| only.is_none_or(|album| audience.album == album));
     let mut changes = Vec::new();
     for audiences in all.chunk_by(|one, next| one.album == next.album) {
@@ -164,15 +172,18 @@ pub async fn list(sharing: &Sharing, only: Option<&str>) -> Result<Vec<Change>> 
         let renamed = Vec::from_iter(audiences.iter().filter(lacks_name).cloned());
         if let Some(first) = renamed.first() {
             let what = What::Title(lists[&first.link].list.title.clone());
-            changes.push(Change {
+            changes.push(Arc::new(Change {
                 id,
                 album: album.clone(),
                 why: Why::Renamed,
                 what,
                 audiences: renamed,
-            });
+            }));
         }
-        changes.extend(of_photos(sharing, audiences.to_vec()).await?);
+        let known = remembered.albums.remove(album).unwrap_or_default();
+        let (known, of_photos) = of_photos(sharing, audiences.to_vec(), known).await?;
+        remembered.albums.insert(album.clone(), known);
+        changes.extend(of_photos);
     }
     let count = changes.len() as u64;
     if only.is_none() && sharing.state.unshared.swap(count, Ordering::Relaxed) != count {
@@ -194,25 +205,53 @@ pub async fn count(sharing: &Sharing) -> Result<u64> {
 }
 
 /// The changes of the photos of the one album that these `audiences` have.
-async fn of_photos(sharing: &Sharing, audiences: Vec<Audience>) -> Result<Vec<Change>> {
+async fn of_photos(
+    sharing: &Sharing,
+    audiences: Vec<Audience>,
+    mut known: Comparisons,
+) -> Result<(Comparisons, Vec<Arc<Change>>)> {
     let album = audiences[0].album.clone();
-    let links = audiences.iter().map(|audience| audience.link).collect();
+    let links = Vec::from_iter(audiences.iter().map(|audience| audience.link));
     let Compared {
         settings,
         mut members,
         lists,
-    } = lists::compare(sharing, &album, links).await?;
+    } = lists::compare(sharing, &album, links.clone()).await?;
     let doubtful = lists::doubtful(&sharing.searcher, &album, &settings, &members).await?;
     members.retain(|id| !doubtful.contains(id));
     let core = sharing.clone();
     let read = move |view: &View| {
-        let mut changes = Vec::new();
-        for chunk in members.chunks(PHOTOS_PER_STEP) {
+        known.follow(links, lists);
+        let unknown = members
+            .iter()
+            .copied()
+            .filter(|id| !known.photos.contains_key(id));
+        let mut fleeting = Vec::new();
+        for chunk in view
+            .in_import_order(unknown.collect())?
+            .chunks(PHOTOS_PER_STEP)
+        {
             for photo in view.photos(chunk)?.into_iter().filter(may_be_shown) {
-                changes.extend(of_photo(&core, view, photo, audiences.iter().zip(&lists))?);
+                let (id, is_pending) = (photo.id, photo.pending);
+                let change = of_photo(&core, view, photo, audiences.iter().zip(known.lists()))?;
+                // A pending edit can be dropped, and a version can come into reach, without a change of the photo.
+                let is_version = |change: &Change| matches!(&change.what, What::Photo(photo) if photo.has_other_file);
+                if is_pending || change.as_ref().is_some_and(is_version) {
+                    fleeting.push(id);
+                }
+                known.photos.insert(id, change.map(Arc::new));
             }
         }
-        Ok(changes)
+        let changes = Vec::from_iter(
+            members
+                .iter()
+                .rev()
+                .filter_map(|id| known.photos.get(id)?.clone()),
+        );
+        for id in &fleeting {
+            known.photos.remove(id);
+        }
+        Ok((known, changes))
     };
     sharing.read(read).await
 }

@@ -36,7 +36,8 @@ impl Worker<Sharing> for ComparingLinks {
             )
             .await?;
         }
-        lists::follow_searches(sharing).await?;
+        // Listing the changes does the same for the links through a PC.
+        lists::follow_searches_of(sharing, |list| list.is_in_cloud).await?;
         unshared::list(sharing, None).await?;
         let pause = |ms: i64| {
             if ms > 0 {

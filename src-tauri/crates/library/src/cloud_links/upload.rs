@@ -195,7 +195,7 @@ pub async fn start(
         folder,
         contents,
         photos,
-        purpose: edge.map_or(Purpose::LinkDownload, Purpose::LinkSmall),
+        edge,
         key: Key::random(),
         status,
     };
@@ -221,8 +221,8 @@ struct Uploader {
     contents: Contents,
     /// What is published of each photo in `contents`.
     photos: Vec<PublishedPhoto>,
-    /// That of the copies of pictures.
-    purpose: Purpose,
+    /// The size that was chosen for the copies of pictures.
+    edge: Option<u32>,
     folder: LinkFolder,
     key: Key,
     status: watch::Sender<Upload>,
@@ -425,7 +425,15 @@ impl Uploader {
     async fn copy(&self, photo: &PhotoFile) -> Result<(String, Pieces), Failure> {
         let exporter = self.library.exporter();
         if photo.is_picture() {
-            let copy = copy::make(exporter, photo.clone(), self.purpose).await?;
+            let small = self
+                .edge
+                .map(|edge| Purpose::link_small(photo.shown_size(), edge));
+            let copy = copy::make(
+                exporter,
+                photo.clone(),
+                small.unwrap_or(Purpose::LinkDownload),
+            )
+            .await?;
             let pieces = copy.pieces(exporter).await?.map_err(io::Error::other);
             return Ok((copy.photo.name, pieces.boxed()));
         }

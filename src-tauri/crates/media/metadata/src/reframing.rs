@@ -128,7 +128,13 @@ impl Reframing {
             adjustments.crop = plain.crop;
         }
         if adjustments.turns != 0 {
-            adjustments.turns = self.of_turns(adjustments.turns);
+            let turns = self.of_turns(adjustments.turns);
+            // No turn makes a mirror image look as before, so its crop has to move to keep the same part.
+            let upright = adjustments.turned(4 - adjustments.turns).crop;
+            if let Some(crop) = self.of_crop(upright).filter(|_| self.mirrors()) {
+                adjustments.crop = Adjustments { crop, ..plain }.turned(turns).crop;
+            }
+            adjustments.turns = turns;
         } else if adjustments.crop != plain.crop {
             adjustments.crop = self.of_crop(adjustments.crop).unwrap_or(adjustments.crop);
         }
@@ -186,6 +192,15 @@ mod tests {
         let rotated = Adjustments::default().turned(1);
         assert!(clockwise().of_adjustments(rotated).is_none());
         assert!(clockwise().of_adjustments(Adjustments::default()).is_none());
+    }
+
+    #[test]
+    fn the_crop_of_a_rotated_photo_keeps_its_part_when_the_file_is_mirrored() {
+        let mirrored = after(Some(Framing::of_orientation(2)), true);
+        let left_half = cropped(0, 0, Crop::FULL / 2, Crop::FULL);
+        let right_half = cropped(Crop::FULL / 2, 0, Crop::FULL, Crop::FULL);
+        let moved = mirrored.of_adjustments(left_half.turned(2));
+        assert_eq!(moved, right_half.turned(2));
     }
 
     #[test]

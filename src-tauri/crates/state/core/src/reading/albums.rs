@@ -22,8 +22,19 @@ pub fn query(name: &str, album: &Album) -> String {
 /// # Errors
 /// Its search is not valid, or the catalogue or the index cannot be read.
 pub async fn members(searcher: &Searcher, name: &str, album: Album) -> Result<Vec<FileHash>> {
+    let photos = newest_first(searcher, name, &album).await?;
+    searcher
+        .read(move |view| in_order(view, &album, photos))
+        .await
+}
+
+/// The same without the album's order, which takes a look at each photo.
+///
+/// # Errors
+/// As for [`members`].
+pub async fn newest_first(searcher: &Searcher, name: &str, album: &Album) -> Result<Vec<FileHash>> {
     let searcher = &searcher.showing_hidden(false);
-    let found = query::all(searcher, &query(name, &album), true).await?;
+    let found = query::all(searcher, &query(name, album), true).await?;
     let matching = match &album.search {
         Some(search) => query::all(searcher, search, true).await?,
         None => Vec::new(),
@@ -48,13 +59,16 @@ pub async fn members(searcher: &Searcher, name: &str, album: Album) -> Result<Ve
                 photos.push(id);
             }
         }
-        in_order(view, &album, photos)
+        Ok(photos)
     };
     searcher.read(read).await
 }
 
-/// Sorts photos that are given newest first by their local times.
-fn in_order(view: &View, album: &Album, photos: Vec<FileHash>) -> Result<Vec<FileHash>> {
+/// Sorts photos that are given newest first by their local times. It blocks.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub fn in_order(view: &View, album: &Album, photos: Vec<FileHash>) -> Result<Vec<FileHash>> {
     let timed = photos.into_iter().map(|id| Ok((id, view.taken_at(&id)?)));
     let mut timed = timed.collect::<Result<Vec<_>>>()?;
     instant::sort_newest_first(&mut timed, |(_, taken_at)| *taken_at);
