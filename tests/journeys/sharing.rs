@@ -36,7 +36,7 @@ pub(crate) fn import_panorama(home: &Household, album: &str) -> Result<(), Failu
     let file = home.folder("panorama.jpg");
     let stripes = |x: u32, y: u32| image::Rgb([(x / 24) as u8, (y / 4) as u8, 128]);
     let panorama = image::RgbImage::from_fn(6000, 1000, stripes);
-    panorama.save(&file)?;
+    panorama.save(&file).map_err(std::io::Error::other)?;
     home.json(["import", "--album", album, &*file.to_string_lossy()]);
     Ok(())
 }

@@ -183,6 +183,9 @@ fn what_is_left_out_stays_at_home_and_is_not_listed_again_until_it_changes() {
         (lake.visitor.ids().len(), &lake.page()[0]["caption"]),
         (1, &json!("At the lake"))
     );
+    lake.home.json(["albums", "rename", "Lake", "Summer"]);
+    assert_eq!(unshared(&lake.home), json!([["renamed", null]]));
+    lake.home.json(["held", "apply", "--all"]);
     lake.change(&lake.id, "", &json!({ "caption": "Sunday" }));
     house::advance(house::seconds(5));
     assert_eq!(lake.home.json(["status"])["held_changes"], 1);

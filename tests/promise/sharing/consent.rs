@@ -104,6 +104,22 @@ impl Consent {
         self.of_photo(record).for_each(|agreed| agreed.due = None);
     }
 
+    /// An undo takes a published caption off its link, also if an earlier one returns at home.
+    fn follow_undo(&mut self, before: &Members, now: &Members) {
+        for (id, record) in before {
+            if now
+                .get(id)
+                .is_some_and(|now| now["caption"] != record["caption"])
+            {
+                let is_undone =
+                    |agreed: &&mut Agreed| agreed.due.as_deref() == record["caption"].as_str();
+                for agreed in self.of_photo(record).filter(is_undone) {
+                    (agreed.captions, agreed.due) = (BTreeSet::new(), None);
+                }
+            }
+        }
+    }
+
     /// The audience may get less than before, once.
     pub(super) fn allow_less(&mut self) {
         self.photos.values_mut().for_each(|one| one.due = None);
@@ -181,11 +197,24 @@ impl SharingFamily {
         self.consents().for_each(Consent::allow_less);
     }
 
+    /// Ends the consent of links to the captions that an undo has replaced since the albums were as in `before`.
+    pub(super) fn note_undone_captions(&mut self, before: &BTreeMap<&str, Members>) {
+        let now = self.all_members();
+        let in_cloud = self.snapshots.iter_mut().filter(|one| one.is_in_cloud());
+        let links = self.links.iter_mut().map(|link| &mut link.consent);
+        for consent in links.chain(in_cloud.map(|one| &mut one.consent)) {
+            consent.follow_undo(&before[consent.album], &now[consent.album]);
+        }
+    }
+
+    pub(super) fn all_members(&self) -> BTreeMap<&'static str, Members> {
+        BTreeMap::from(super::ALBUMS.map(|album| (album, self.members(album))))
+    }
+
     /// Ends each consent to what the family no longer has in that album.
     pub(super) fn note_taken_away(&mut self) {
         let waiting = self.waiting_for_recognition();
-        let albums = super::ALBUMS.map(|album| (album, self.members(album)));
-        let albums = BTreeMap::from(albums);
+        let albums = self.all_members();
         for link in &mut self.links {
             let members = &albums[link.consent.album];
             link.consent.follow(members, &waiting, false);
@@ -216,7 +245,7 @@ impl SharingFamily {
                 panic!("{who} shows a file of picture {number} to which nobody has agreed");
             };
             assert!(
-                agreed.captions.contains(caption),
+                caption.is_empty() || agreed.captions.contains(caption),
                 "{who} has the caption {caption:?} for picture {number}, and nobody has agreed"
             );
         }

@@ -206,10 +206,24 @@ impl SharingFamily {
 
     pub(super) fn undo_or_redo(&mut self, route: &str, prng: &mut Prng) -> Option<String> {
         let before = Vec::from_iter(self.pictures.iter().map(|picture| picture.place));
+        let members = self.all_members();
         let what = self.send_unshared("POST", route, &json!({}), prng)?["what"].take();
-        for (picture, before) in self.pictures.iter_mut().zip(before) {
-            picture.is_import_undone |=
-                what == "added" && (picture.place != before || before != Visibility::Trashed);
+        if route == "undo" {
+            self.note_undone_captions(&members);
+        }
+        for (at, before) in before.into_iter().enumerate() {
+            // An import that has also changed known photos is undone as "changed".
+            let first = &self.pictures[at].versions[0];
+            let history = self
+                .send("GET", &format!("photos/{first}/history"), &Value::Null)
+                .json();
+            let entries = Vec::from_iter(history["entries"].as_array().into_iter().flatten());
+            let has_lost_import = entries
+                .iter()
+                .any(|entry| entry["what"] == "undone" && entry["undone"] == entries[0]["edit"]);
+            let picture = &mut self.pictures[at];
+            picture.is_import_undone |= (what == "added" || has_lost_import)
+                && (picture.place != before || what == "added" && before != Visibility::Trashed);
         }
         Some(format!("a person chooses {route} for {what}"))
     }

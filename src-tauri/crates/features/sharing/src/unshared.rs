@@ -125,7 +125,8 @@ fn id_of(parts: &[&str]) -> HeldId {
     HeldId(std::array::from_fn(|at| hash[at]))
 }
 
-fn id_of_photo(album: &str, photo: &PublishedPhoto) -> HeldId {
+/// What is recorded when these values are left out. It lacks the album, so that they stay left out after a rename.
+fn id_of_values(photo: &PublishedPhoto) -> HeldId {
     let position = photo
         .position
         .map(|at| format!("{} {}", at.lat, at.lon))
@@ -135,14 +136,7 @@ fn id_of_photo(album: &str, photo: &PublishedPhoto) -> HeldId {
         photo.adjustments.to_string(),
         photo.taken_at.to_string(),
     );
-    id_of(&[
-        album,
-        &file,
-        &adjustments,
-        &photo.caption,
-        &taken_at,
-        &position,
-    ])
+    id_of(&[&file, &adjustments, &photo.caption, &taken_at, &position])
 }
 
 /// The changes of one album, or of all. They are by album, and the oldest photo comes first.
@@ -293,7 +287,7 @@ fn of_photo<'a>(
                 !lacks_file
                     && (values(left), &left.caption, left.position)
                         == (values(&now), &now.caption, position)
-                    || left_out.is_some_and(|id| id == id_of_photo(&audience.album, &now))
+                    || left_out.is_some_and(|id| id == id_of_values(&now))
             }
             // A person who leaves out a photo means the photo, whatever becomes of its caption.
             None => left_out.is_some() && listed.is_none(),
@@ -316,7 +310,7 @@ fn of_photo<'a>(
     };
     now.is_added = publishing::is_in_album(view, &photo, &album)?;
     now.has_original = view.may_send_original(&now, &photo)?;
-    let id = id_of_photo(&album, &now);
+    let id = id_of(&[&album, &id_of_values(&now).to_string()]);
     let what = What::Photo(Box::new(PhotoDifference {
         name: photo.name,
         now,
@@ -380,7 +374,8 @@ pub async fn answer(
                     ..photo.now.clone()
                 }),
                 (What::Photo(photo), false) => {
-                    edit.left_out.push((Some(photo.now.file), change.id));
+                    edit.left_out
+                        .push((Some(photo.now.file), id_of_values(&photo.now)));
                 }
             }
         }
