@@ -78,6 +78,9 @@ struct Picture {
     copies: Vec<String>,
     /// Whether the family has purged it, and has not imported it since.
     is_purged: bool,
+    /// Whether the family has purged its own files of it. A refused copy can be left in the trash without its file, if
+    /// the PC that has refused it is lost before that is decided.
+    is_given_up: bool,
     /// Where the last thing that a person did has left it.
     place: Visibility,
     /// Whether an undo has taken its import back. Its next copy then counts as new.
@@ -344,6 +347,7 @@ impl SharingFamily {
             versions: Vec::new(),
             copies: Vec::new(),
             is_purged: false,
+            is_given_up: false,
             place: Visibility::Shown,
             is_import_undone: false,
         });

@@ -147,7 +147,7 @@ impl SharingFamily {
                         .any(|path| is_good(path, id))
             });
             assert!(
-                is_kept || picture.is_purged,
+                is_kept || picture.is_purged || picture.is_given_up,
                 "nobody of the family has purged picture {number}, and it is gone"
             );
         }

@@ -48,6 +48,11 @@ impl SharingFamily {
             let records =
                 Vec::from_iter(self.pictures[at].files().filter_map(|id| self.record(id)));
             let kept = Vec::from_iter(records.iter().filter(|record| record["purged"] != true));
+            let picture = &mut self.pictures[at];
+            let has_own_file = kept
+                .iter()
+                .any(|record| picture.versions.iter().any(|id| record["id"] == **id));
+            picture.is_given_up = (picture.is_given_up || picture.is_purged) && !has_own_file;
             // What a thief has purged comes back into the trash.
             self.pictures[at].is_purged &= kept.is_empty();
             self.pictures[at].place = if self.pictures[at].is_purged {

@@ -5,7 +5,6 @@
 //! `docs/internals/sharing.md` has the rules.
 
 pub mod lists;
-mod remembered;
 pub mod shown;
 pub mod unshared;
 mod watching;
@@ -27,7 +26,7 @@ pub struct Sharing {
 
 struct State {
     lists: lists::Cache,
-    remembered: tokio::sync::Mutex<remembered::Remembered>,
+    remembered: tokio::sync::Mutex<unshared::Remembered>,
     /// How many changes were not shared yet when that was last looked at.
     unshared: AtomicU64,
     /// It is called when that number has changed.

@@ -4,6 +4,8 @@
 //! The id of a change is a hash of what it would publish. An answer therefore applies only to what the person has seen.
 //! If Lightroom writes another caption meanwhile, that is a new change.
 
+mod remembered;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -21,8 +23,9 @@ use sha2::{Digest, Sha256};
 
 use crate::Sharing;
 use crate::lists::{self, Compared, PHOTOS_PER_STEP};
-use crate::remembered::Comparisons;
 use crate::shown::has_same_picture;
+use remembered::Comparisons;
+pub(crate) use remembered::Remembered;
 
 /// A change that the visitors of an album do not get.
 #[derive(Clone, Debug)]

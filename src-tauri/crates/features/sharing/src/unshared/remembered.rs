@@ -8,7 +8,7 @@ use kinfolio_catalog::publication::ListEntry;
 use kinfolio_catalog::{Cursor, FileHash, LinkId, View};
 use kinfolio_core::error::Result;
 
-use crate::unshared::Change;
+use super::Change;
 
 /// The comparisons of all shared albums.
 #[derive(Default)]
