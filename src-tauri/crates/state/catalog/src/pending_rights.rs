@@ -30,8 +30,13 @@ impl Rights {
             (rights, edit @ LibraryEdit::Purged { .. }) => {
                 (rights != Self::Adopted).then_some(edit)
             }
-            // Another branch did not know what this one has taken away.
-            (Self::Adopted, LibraryEdit::Publication(edit)) => {
+            // Another branch did not know what this one has taken away. What it has replaced must not stay either, such
+            // as a caption that its family has corrected. So those photos leave the link.
+            (Self::Adopted, LibraryEdit::Publication(mut edit)) => {
+                if !edit.is_migrated {
+                    let replaced = edit.photos.iter().map(|photo| photo.file);
+                    edit.withdrawn.extend(replaced);
+                }
                 Some(LibraryEdit::Publication(Box::new(edit.without_additions())))
             }
             (_, edit @ LibraryEdit::Publication(_)) => Some(edit),
