@@ -1,7 +1,7 @@
 //! The photos that a link shows: those of its published list that are still in its album, in the album's order.
 //!
-//! Replay takes a photo off a list when it leaves an album. It cannot run a smart album's search, so whoever reads the
-//! list records that instead. Otherwise a photo that has lost its fifth star would return with that star.
+//! Replay takes a photo off a list when it leaves an album. It cannot run a smart album's search, so the code that
+//! reads the list records that. Otherwise a photo that has lost its fifth star would return with that star.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;

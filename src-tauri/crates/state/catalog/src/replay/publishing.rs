@@ -352,7 +352,7 @@ impl Replay<'_> {
                     if let Some((_, change)) = change {
                         left = left.and_then(|left| target.left_by(&left, change, &current));
                     }
-                    // Whoever undoes a caption wants it gone, also if an earlier one takes its place at home.
+                    // An undone caption leaves the link, even if an earlier one takes its place at home.
                     if let Some(left) = &mut left
                         && undone_captions.get(&current) == Some(&left.caption)
                     {
