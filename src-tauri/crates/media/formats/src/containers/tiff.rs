@@ -1,11 +1,11 @@
-//! Reads TIFF directories to find embedded previews and sensor data. Offsets, counts and loops are limited. If a
-//! directory is damaged, the part before the error is returned.
+//! Finds embedded previews and sensor data in the directories of a TIFF. If a directory is damaged, the part before
+//! the error is used.
 
-use std::collections::BTreeSet;
+pub(crate) use super::tiff_directories::is_big;
+use super::tiff_directories::{Directory, ENTRIES_MAX, Entry, Tiff};
 
-const MAX_DIRECTORIES: usize = 64;
-const MAX_ENTRIES: usize = 1024;
-const MAX_VALUES: usize = 64;
+const DIRECTORIES_MAX: usize = 64;
+const MAKE_BYTES_MAX: usize = 64;
 
 /// Summary of a TIFF's directories.
 #[derive(Debug, Default)]
@@ -26,8 +26,9 @@ pub struct Survey {
     pub largest: u32,
 }
 
+/// What a directory says about its image.
 #[derive(Default)]
-struct Directory {
+struct Image {
     offset: u32,
     width: u32,
     height: u32,
@@ -38,214 +39,76 @@ struct Directory {
     jpeg: (u32, u32),
 }
 
-/// Reads all directories, including sub-directories.
+/// Reads all directories, including sub-directories. Those of a BigTIFF are not read.
 pub fn survey(bytes: &[u8]) -> Survey {
     let mut survey = Survey::default();
-    let Some(data) = Data::new(bytes) else {
-        return survey;
-    };
-    let mut seen = BTreeSet::new();
-    let mut todo = Vec::from_iter(data.u32(4));
-    while let Some(offset) = todo.pop() {
-        if offset == 0 || seen.len() >= MAX_DIRECTORIES || !seen.insert(offset) {
-            continue;
+    if let Some(tiff) = tiff(bytes).filter(|_| !is_big(bytes)) {
+        for directory in tiff.walk().take(DIRECTORIES_MAX).flatten() {
+            survey.add(bytes, directory);
         }
-        data.directory(offset as usize, &mut survey, &mut todo);
     }
     survey
 }
 
 /// Whether a directory follows the first one. `None` for a BigTIFF or a damaged file.
 pub(crate) fn has_next_directory(bytes: &[u8]) -> Option<bool> {
-    let data = Data::new(bytes).filter(|_| !is_big(bytes))?;
-    let offset = data.u32(4)? as usize;
-    let next = offset.checked_add(2 + usize::from(data.u16(offset)?) * 12)?;
-    Some(data.u32(next)? != 0)
+    let first = tiff(bytes).filter(|_| !is_big(bytes))?.first()?;
+    Some(first.next_offset()? != 0)
 }
 
 /// The bytes of an entry in the first directory, independent of its type.
 pub fn first_directory_value(bytes: &[u8], tag: u16) -> Option<&[u8]> {
-    if is_big(bytes) {
-        return first_big_directory_value(bytes, tag);
-    }
-    let data = Data::new(bytes)?;
-    let offset = data.u32(4)? as usize;
-    let count = usize::from(data.u16(offset)?).min(MAX_ENTRIES);
-    let entries = (0..count).filter_map(|n| data.entry(offset.checked_add(2 + n * 12)?));
-    let entry = entries.into_iter().find(|entry| entry.tag == tag)?;
-    let length = entry.count.checked_mul(value_size(entry.kind))?;
-    bytes.get(entry.at..entry.at.checked_add(length)?)
+    tiff(bytes)?.first()?.bytes(tag)
 }
 
-/// The same for a BigTIFF, whose entries have 20 bytes.
-fn first_big_directory_value(bytes: &[u8], tag: u16) -> Option<&[u8]> {
-    let data = Data {
-        bytes,
-        little_endian: bytes.starts_with(b"II"),
-    };
-    let offset = data.u64(8)?;
-    let count = data.u64(offset)?.min(MAX_ENTRIES);
-    let mut entries = (0..count).map(|n| offset + 8 + n * 20);
-    let at = entries.find(|at| data.u16(*at) == Some(tag))?;
-    let length = data
-        .u64(at + 4)?
-        .checked_mul(value_size(data.u16(at + 2)?))?;
-    let start = if length <= 8 {
-        at + 12
-    } else {
-        data.u64(at + 12)?
-    };
-    bytes.get(start..start.checked_add(length)?)
+/// Only the byte order is checked, because Olympus and Panasonic have magic numbers of their own.
+fn tiff(bytes: &[u8]) -> Option<Tiff<'_>> {
+    (bytes.starts_with(b"II") || bytes.starts_with(b"MM")).then(|| Tiff::new(bytes))
 }
 
-/// Whether it is a BigTIFF, with offsets of 64 bits. [`survey`] does not read its directories.
-pub(crate) fn is_big(bytes: &[u8]) -> bool {
-    bytes.starts_with(b"II+\0\x08\0\0\0") || bytes.starts_with(b"MM\0+\0\x08\0\0")
+/// The values of an entry with unsigned numbers of 16 or 32 bits.
+fn values(entry: Entry<'_>) -> impl Iterator<Item = u32> {
+    let has_numbers = matches!(entry.kind(), 3 | 4 | 13);
+    let numbers = entry.numbers().take_while(move |_| has_numbers);
+    numbers.map(|number| number as u32)
 }
 
-struct Data<'a> {
-    bytes: &'a [u8],
-    little_endian: bool,
-}
-
-struct Entry {
-    tag: u16,
-    kind: u16,
-    count: usize,
-    /// Offset of the values.
-    at: usize,
-}
-
-/// Size of a value in bytes, for the types that are used here.
-fn value_size(kind: u16) -> usize {
-    match kind {
-        3 => 2,
-        4 | 13 => 4,
-        _ => 1,
-    }
-}
-
-impl<'a> Data<'a> {
-    fn new(bytes: &'a [u8]) -> Option<Self> {
-        match bytes.get(0..2)? {
-            _ if is_big(bytes) => None,
-            b"II" => Some(Self {
-                bytes,
-                little_endian: true,
-            }),
-            b"MM" => Some(Self {
-                bytes,
-                little_endian: false,
-            }),
-            _ => None,
-        }
-    }
-
-    fn u16(&self, at: usize) -> Option<u16> {
-        let raw = self.bytes.get(at..at.checked_add(2)?)?.try_into().ok()?;
-        Some(if self.little_endian {
-            u16::from_le_bytes(raw)
-        } else {
-            u16::from_be_bytes(raw)
-        })
-    }
-
-    fn u32(&self, at: usize) -> Option<u32> {
-        let raw = self.bytes.get(at..at.checked_add(4)?)?.try_into().ok()?;
-        Some(if self.little_endian {
-            u32::from_le_bytes(raw)
-        } else {
-            u32::from_be_bytes(raw)
-        })
-    }
-
-    fn u64(&self, at: usize) -> Option<usize> {
-        let raw = *self.bytes.get(at..)?.first_chunk()?;
-        let value = if self.little_endian {
-            u64::from_le_bytes(raw)
-        } else {
-            u64::from_be_bytes(raw)
+impl Survey {
+    fn add(&mut self, bytes: &[u8], directory: Directory<'_>) {
+        let mut image = Image {
+            offset: directory.offset as u32,
+            ..Image::default()
         };
-        value.try_into().ok()
-    }
-
-    fn entry(&self, at: usize) -> Option<Entry> {
-        let tag = self.u16(at)?;
-        let kind = self.u16(at + 2)?;
-        let count = self.u32(at + 4)? as usize;
-        let inline = count.checked_mul(value_size(kind))? <= 4;
-        let at = if inline {
-            at + 8
-        } else {
-            self.u32(at + 8)? as usize
-        };
-        Some(Entry {
-            tag,
-            kind,
-            count,
-            at,
-        })
-    }
-
-    fn values(&self, entry: &Entry) -> Vec<u32> {
-        let value = |n: usize| match entry.kind {
-            3 => self.u16(entry.at + n * 2).map(u32::from),
-            4 | 13 => self.u32(entry.at + n * 4),
-            _ => None,
-        };
-        (0..entry.count.min(MAX_VALUES)).map_while(value).collect()
-    }
-
-    fn value(&self, entry: &Entry) -> u32 {
-        self.values(entry).first().copied().unwrap_or_default()
-    }
-
-    fn text(&self, entry: &Entry) -> String {
-        let end = entry
-            .at
-            .saturating_add(entry.count.min(64))
-            .min(self.bytes.len());
-        let raw = self.bytes.get(entry.at..end).unwrap_or_default();
-        String::from_utf8_lossy(raw)
-            .trim_end_matches(['\0', ' '])
-            .to_owned()
-    }
-
-    fn directory(&self, offset: usize, survey: &mut Survey, todo: &mut Vec<u32>) {
-        let Some(count) = self.u16(offset).map(usize::from) else {
-            return;
-        };
-        let mut directory = Directory {
-            offset: offset as u32,
-            ..Directory::default()
-        };
-        for n in 0..count.min(MAX_ENTRIES) {
-            let Some(entry) = self.entry(offset + 2 + n * 12) else {
-                continue;
-            };
-            match entry.tag {
-                0x0002 | 0x0100 => directory.width = self.value(&entry),
-                0x0003 | 0x0101 => directory.height = self.value(&entry),
-                0x0103 => directory.compression = self.value(&entry),
-                0x0106 => directory.photometric = self.value(&entry),
-                0x0111 | 0x0144 => directory.strips = self.values(&entry),
-                0x0117 | 0x0145 => directory.strip_lengths = self.values(&entry),
-                0x0201 => directory.jpeg.0 = self.value(&entry),
-                0x0202 => directory.jpeg.1 = self.value(&entry),
+        for entry in directory.entries().take(ENTRIES_MAX) {
+            let value = || values(entry).next().unwrap_or_default();
+            let place = || entry.place().unwrap_or_default();
+            match entry.tag() {
+                0x0002 | 0x0100 => image.width = value(),
+                0x0003 | 0x0101 => image.height = value(),
+                0x0103 => image.compression = value(),
+                0x0106 => image.photometric = value(),
+                // Two are enough to tell whether the image is in one piece.
+                0x0111 | 0x0144 => image.strips = values(entry).take(2).collect(),
+                0x0117 | 0x0145 => image.strip_lengths = values(entry).take(2).collect(),
+                0x0201 => image.jpeg.0 = value(),
+                0x0202 => image.jpeg.1 = value(),
                 // Panasonic's JpgFromRaw contains the JPEG itself.
-                0x002E if entry.count > 4 => survey.jpegs.push((entry.at, entry.count)),
-                0x010F if survey.make.is_empty() => survey.make = self.text(&entry),
-                0x014A => todo.extend(self.values(&entry)),
-                0xC612 => survey.dng = true,
+                0x002E if place().len() > 4 => self.jpegs.push((place().start, place().len())),
+                0x010F if self.make.is_empty() => {
+                    let rest = bytes.get(place().start..).unwrap_or_default();
+                    let make = &rest[..rest.len().min(place().len()).min(MAKE_BYTES_MAX)];
+                    let make = String::from_utf8_lossy(make);
+                    self.make = make.trim_end_matches(['\0', ' ']).to_owned();
+                }
+                0xC612 => self.dng = true,
                 _ => {}
             }
         }
-        todo.extend(self.u32(offset + 2 + count * 12));
-        directory.report(survey);
+        image.report(self);
     }
 }
 
-impl Directory {
+impl Image {
     fn report(&self, survey: &mut Survey) {
         // Colour filter array and linear RAW; compressions of Sony, Nikon, Pentax and Samsung.
         let sensor = matches!(self.photometric, 32803 | 34892)

@@ -6,13 +6,14 @@
 use exif::Tag;
 
 use super::Tags;
+use crate::containers::tiff_directories::Tiff;
 
 const SIGNATURE: &[u8] = b"Apple iOS\0";
 /// Where the number of entries is.
 const DIRECTORY: usize = 14;
-const ENTRY: usize = 12;
-/// The number of the identifier, and the type of a text.
-const CONTENT_IDENTIFIER: [u8; 4] = [0, 0x11, 0, 2];
+const CONTENT_IDENTIFIER: u16 = 0x11;
+/// The TIFF type of a text.
+const ASCII: u16 = 2;
 /// Identifiers have 36 characters.
 const LENGTH_MAX: usize = 100;
 
@@ -31,15 +32,10 @@ fn content_id(notes: &[u8]) -> Option<String> {
     if !notes.starts_with(SIGNATURE) || notes.get(12..DIRECTORY) != Some(b"MM") {
         return None;
     }
-    let (count, entries) = notes.get(DIRECTORY..)?.split_first_chunk::<2>()?;
-    let entries = entries.chunks_exact(ENTRY);
-    let mut entries = entries.take(u16::from_be_bytes(*count).into());
-    let entry = entries.find(|entry| entry.starts_with(&CONTENT_IDENTIFIER))?;
-    let word = |at: usize| Some(u32::from_be_bytes(*entry.get(at..)?.first_chunk()?) as usize);
-    let length = word(4)?;
-    let at = word(8)?;
-    let text = notes.get(at..at.checked_add(length.min(LENGTH_MAX))?)?;
-    let text = String::from_utf8_lossy(text);
+    let directory = Tiff::of_exif(notes).directory(DIRECTORY)?;
+    let entry = directory.entry(CONTENT_IDENTIFIER);
+    let text = entry.filter(|entry| entry.kind() == ASCII)?.bytes()?;
+    let text = String::from_utf8_lossy(text.get(..LENGTH_MAX).unwrap_or(text));
     let text = text.trim_matches(['\0', ' ']);
     (!text.is_empty()).then(|| text.to_owned())
 }

@@ -9,6 +9,7 @@ use exif::{Context, Tag, Value};
 use kinfolio_metadata::{Position, WallTime};
 
 use super::writer::{place, time};
+use crate::containers::tiff_directories::Tiff;
 
 /// A block with an empty first directory.
 pub(crate) const EMPTY: &[u8] = b"MM\0*\0\0\0\x08\0\0\0\0\0\0";
@@ -82,30 +83,26 @@ struct Directory {
 struct Block(Vec<u8>);
 
 impl Block {
+    fn tiff(&self) -> Tiff<'_> {
+        Tiff::of_exif(&self.0)
+    }
+
     fn number(&self, bytes: &[u8]) -> usize {
-        let add = |sum: usize, byte: &u8| sum << 8 | usize::from(*byte);
-        if self.0.starts_with(b"II") {
-            bytes.iter().rfold(0, add)
-        } else {
-            bytes.iter().fold(0, add)
-        }
+        self.tiff().number(bytes) as usize
     }
 
     fn bytes<const N: usize>(&self, number: usize) -> [u8; N] {
-        let mut bytes = std::array::from_fn(|at| number.to_le_bytes()[at]);
-        if !self.0.starts_with(b"II") {
-            bytes.reverse();
-        }
-        bytes
+        self.tiff().stored(number)
     }
 
+    /// A copy of a directory. `None` if it is in the header, or is not complete.
     fn directory(&self, at: usize) -> Option<Directory> {
-        let (count, rest) = self.0.get(at..).filter(|_| at >= 8)?.split_at_checked(2)?;
-        let (entries, rest) = rest.split_at_checked(self.number(count) * size_of::<Entry>())?;
+        let found = self.tiff().directory(at).filter(|_| at >= 8)?;
+        let entries = found.entries().map(|entry| entry.stored.try_into().ok());
         Some(Directory {
-            place: at..at + entries.len() + 6,
-            entries: entries.as_chunks().0.to_vec(),
-            next: *rest.first_chunk()?,
+            next: self.bytes(found.next_offset()?),
+            place: at..found.entries_end()? + 4,
+            entries: entries.collect::<Option<_>>()?,
         })
     }
 
@@ -129,16 +126,8 @@ impl Block {
 
     /// Where a value is that does not fit into its entry.
     fn value(&self, entry: &Entry) -> Option<Range<usize>> {
-        let unit = match self.number(&entry[2..4]) {
-            3 | 8 => 2,
-            4 | 9 | 11 | 13 => 4,
-            5 | 10 | 12 => 8,
-            _ => 1,
-        };
-        let length = self.number(&entry[4..8]).checked_mul(unit)?;
-        let at = self.number(&entry[8..]);
-        Some(at..at.checked_add(length)?)
-            .filter(|range| length > 4 && at >= 8 && range.end <= self.0.len())
+        let place = self.tiff().values_outside(entry)?;
+        (place.start >= 8 && place.end <= self.0.len()).then_some(place)
     }
 
     fn date(&self, directory: &Directory, tag: Tag) -> Option<Vec<u8>> {
