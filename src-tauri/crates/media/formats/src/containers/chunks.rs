@@ -5,7 +5,7 @@
 use std::io::Read;
 
 /// Maximum number of chunks that are read.
-const MAX_CHUNKS: usize = 65_536;
+pub(crate) const MAX_CHUNKS: usize = 65_536;
 
 /// The name and content of each chunk of a PNG file, up to the first damaged one.
 pub fn png(bytes: &[u8]) -> impl Iterator<Item = ([u8; 4], &[u8])> {

@@ -1,8 +1,14 @@
 //! Corrects EXIF and IPTC in a copy of a JPEG, PNG or WebP. Most programs read these before XMP.
 
-use super::{PNG_HEAD, jpeg_segment, png_chunk, webp_chunks};
+use img_parts::ImageEXIF;
+use img_parts::jpeg::{Jpeg, markers};
+use img_parts::png::{Png, PngChunk};
+use img_parts::riff::RiffContent;
+use img_parts::webp::{self, WebP};
+
+use super::container::{Container, jpeg_segment, lists_pictures};
+use crate::containers::jpeg;
 use crate::containers::photoshop::{IPTC_RESOURCE, resources};
-use crate::containers::{chunks, jpeg};
 use crate::embedded;
 use crate::exif::update::{Corrections, EMPTY, corrected};
 use crate::iptc;
@@ -14,13 +20,13 @@ const EXIF_PREFIX: &[u8] = b"Exif\0\0";
 const PHOTOSHOP_PREFIX: &[u8] = b"Photoshop 3.0\0";
 /// The Photoshop resource with a hash of the IPTC data.
 const DIGEST_RESOURCE: u16 = 0x0425;
-const COMMENT: u8 = 0xFE;
 const PICTURES_MAX: usize = 16;
 /// The names under which a video has its position.
 const VIDEO_POSITIONS: [&[u8]; 3] = [b"\xa9xyz", b"loci", b"location.ISO6709"];
 
 /// The corrected file, and whether the names of places in it are outdated. `None` if an old value could stay.
-pub(super) fn updated(file: &[u8], now: &CurrentDetails) -> Option<(Vec<u8>, bool)> {
+pub(super) fn updated(file: &[u8], now: &CurrentDetails) -> Option<(Container, bool)> {
+    let mut container = Container::of(file)?;
     let format = sniff(file).format;
     let facts = &now.facts;
     let exif = crate::exif::read(file, format);
@@ -43,86 +49,83 @@ pub(super) fn updated(file: &[u8], now: &CurrentDetails) -> Option<(Vec<u8>, boo
     let is_outdated = |comment: &[u8]| {
         old_caption.is_some_and(|old| memchr::memmem::find(comment, old.as_bytes()).is_some())
     };
-    let file = match format {
-        Format::Jpeg => of_jpeg(file, corrections, has_moved, is_outdated),
-        Format::Png => of_png(file, corrections, is_outdated),
-        Format::Webp => of_webp(file, corrections),
-        _ => None,
-    };
-    Some((file?, has_moved))
+    match &mut container {
+        Container::Jpeg(jpeg) => {
+            if has_moved && has_position_behind(jpeg, jpeg::scans(file)?) {
+                return None;
+            }
+            correct_jpeg(jpeg, corrections, has_moved, is_outdated)?;
+        }
+        Container::Png { png, .. } => correct_png(png, corrections, is_outdated)?,
+        Container::Webp(webp) => correct_webp(webp, corrections)?,
+    }
+    Some((container, has_moved))
 }
 
-fn of_jpeg(
-    file: &[u8],
+fn correct_jpeg(
+    jpeg: &mut Jpeg,
     corrections: Corrections<'_>,
     has_moved: bool,
     is_outdated: impl Fn(&[u8]) -> bool,
-) -> Option<Vec<u8>> {
-    let file = jpeg::without_stray_bytes(file);
-    let mut head = vec![0xFF, 0xD8];
+) -> Option<()> {
+    let mut head = Vec::new();
     let mut others = Vec::new();
     let mut photoshop = Vec::new();
     let mut exif = None;
     let mut is_fixed = false;
-    let mut end = 2;
-    for (marker, body) in jpeg::segments(&file) {
-        end += 4 + body.len();
-        // The positions of further pictures count from this segment.
-        is_fixed |= marker == 0xE2 && body.starts_with(b"MPF\0");
+    for segment in jpeg.segments() {
+        is_fixed |= lists_pictures(segment);
+        let body = segment.contents();
         match (
-            marker,
+            segment.marker(),
             body.strip_prefix(EXIF_PREFIX),
             body.strip_prefix(PHOTOSHOP_PREFIX),
         ) {
-            (0xE1, Some(_), _) if exif.is_some() => return None,
-            (0xE1, Some(block), _) => exif = Some(block),
-            (0xED, _, Some(part)) => photoshop.extend(part),
-            (COMMENT, ..) if is_outdated(body) => {}
+            (markers::APP1, Some(_), _) if exif.is_some() => return None,
+            (markers::APP1, Some(block), _) => exif = Some(block),
+            (markers::APP13, _, Some(part)) => photoshop.extend(part),
+            (markers::COM, ..) if is_outdated(body) => {}
+            (markers::APP0, ..) if !is_fixed => {
+                head.push(segment.clone());
+                continue;
+            }
             _ => {
-                let into = if marker == 0xE0 && !is_fixed {
-                    &mut head
-                } else {
-                    &mut others
-                };
-                into.extend(jpeg_segment(marker, body)?);
+                others.push(segment.clone());
                 continue;
             }
         }
         if is_fixed {
-            others.extend(jpeg_segment(COMMENT, &vec![0; body.len()])?);
+            others.push(jpeg_segment(markers::COM, vec![0; body.len()])?);
         }
-    }
-    // Further pictures in the file have their own EXIF, which cannot grow.
-    let rest = file.get(end..)?;
-    let has_position = |at: usize| {
-        crate::exif::read(&rest[at..], Format::Jpeg)
-            .metadata
-            .position
-            .is_some()
-    };
-    if has_moved
-        && is_fixed
-        && memchr::memmem::find_iter(rest, b"\xff\xd8\xff")
-            .take(PICTURES_MAX)
-            .any(has_position)
-    {
-        return None;
-    }
-    if has_moved && has_video_with_position(rest) {
-        return None;
     }
     let exif = corrected(exif.unwrap_or(EMPTY), corrections)?;
     if exif != EMPTY {
-        head.extend(jpeg_segment(0xE1, &[EXIF_PREFIX, &exif].concat())?);
+        head.push(jpeg_segment(markers::APP1, [EXIF_PREFIX, &exif].concat())?);
     }
     let corrections = Corrections {
         position: has_moved.then_some(None),
         ..corrections
     };
     for part in of_photoshop(&photoshop, corrections).chunks(65_000) {
-        head.extend(jpeg_segment(0xED, &[PHOTOSHOP_PREFIX, part].concat())?);
+        head.push(jpeg_segment(
+            markers::APP13,
+            [PHOTOSHOP_PREFIX, part].concat(),
+        )?);
     }
-    Some([&head, &others, rest].concat())
+    head.append(&mut others);
+    *jpeg.segments_mut() = head;
+    Some(())
+}
+
+/// Whether a further picture or a video names a position. They have their own metadata, which cannot grow.
+fn has_position_behind(jpeg: &Jpeg, picture_and_rest: &[u8]) -> bool {
+    let has_position = |at: usize| {
+        let exif = crate::exif::read(&picture_and_rest[at..], Format::Jpeg);
+        exif.metadata.position.is_some()
+    };
+    let starts = memchr::memmem::find_iter(picture_and_rest, b"\xff\xd8\xff");
+    jpeg.segments().iter().any(lists_pictures) && starts.take(PICTURES_MAX).any(has_position)
+        || has_video_with_position(picture_and_rest)
 }
 
 /// Whether the video that a motion photo has behind its picture names a position.
@@ -158,51 +161,36 @@ fn of_photoshop(bytes: &[u8], corrections: Corrections<'_>) -> Vec<u8> {
     new
 }
 
-fn of_png(
-    file: &[u8],
+fn correct_png(
+    png: &mut Png,
     corrections: Corrections<'_>,
     is_outdated: impl Fn(&[u8]) -> bool,
-) -> Option<Vec<u8>> {
-    let old = chunks::png(file).find(|(name, _)| name == b"eXIf");
-    let exif = of_chunk(old.map_or(EMPTY, |(_, body)| body), corrections)?;
-    let mut new = PNG_HEAD.to_vec();
-    let mut end = PNG_HEAD.len();
-    for (name, body) in chunks::png(file) {
-        end += 12 + body.len();
-        // ImageMagick keeps EXIF and IPTC in texts.
-        if body.starts_with(b"Raw profile type ") {
-            return None;
-        }
-        let is_text = name.ends_with(b"Xt") && !body.starts_with(b"XML:com.adobe.xmp");
-        let is_old_text = is_text && (body.starts_with(b"exif:") || is_outdated(body));
-        if &name != b"eXIf" && !is_old_text {
-            new.extend(png_chunk(&name, body)?);
-        }
-        if &name == b"IHDR" && exif != EMPTY {
-            new.extend(png_chunk(b"eXIf", &exif)?);
-        }
+) -> Option<()> {
+    // ImageMagick keeps EXIF and IPTC in texts.
+    let is_profile = |chunk: &PngChunk| chunk.contents().starts_with(b"Raw profile type ");
+    if png.chunks().iter().any(is_profile) {
+        return None;
     }
-    new.extend(file.get(end..)?);
-    Some(new)
+    let old = png.exif();
+    let exif = of_chunk(old.as_deref().unwrap_or(EMPTY), corrections)?;
+    png.chunks_mut().retain(|chunk| {
+        let body = chunk.contents();
+        let is_text = chunk.kind().ends_with(b"Xt") && !body.starts_with(b"XML:com.adobe.xmp");
+        !(is_text && (body.starts_with(b"exif:") || is_outdated(body)))
+    });
+    png.set_exif((exif != EMPTY).then(|| exif.into()));
+    Some(())
 }
 
-/// The length in the header is corrected when the packet is written.
-fn of_webp(file: &[u8], corrections: Corrections<'_>) -> Option<Vec<u8>> {
-    let Some((_, old)) = webp_chunks(file).find(|(name, _)| name == b"EXIF") else {
-        return Some(file.to_vec());
-    };
-    let mut exif = of_chunk(&file[old.clone()], corrections)?;
-    exif.resize(exif.len().next_multiple_of(2), 0);
-    let rest = file.get(old.end.next_multiple_of(2)..).unwrap_or_default();
-    Some(
-        [
-            &file[..old.start - 4],
-            &(exif.len() as u32).to_le_bytes(),
-            &exif,
-            rest,
-        ]
-        .concat(),
-    )
+/// The chunk stays in its place, and a file without EXIF gets none.
+fn correct_webp(webp: &mut WebP, corrections: Corrections<'_>) -> Option<()> {
+    for chunk in webp.chunks_mut() {
+        if chunk.id() == webp::CHUNK_EXIF {
+            let exif = of_chunk(chunk.content().data()?, corrections)?;
+            *chunk.content_mut() = RiffContent::Data(exif.into());
+        }
+    }
+    Some(())
 }
 
 fn of_chunk(body: &[u8], corrections: Corrections<'_>) -> Option<Vec<u8>> {

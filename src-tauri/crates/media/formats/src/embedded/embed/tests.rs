@@ -5,9 +5,11 @@ use std::process::Command;
 
 use image::{DynamicImage, ImageFormat, RgbaImage};
 
+use super::container::PNG_HEAD;
 use super::*;
 use crate::details::{Account, Described, DetailSources};
-use crate::embedded;
+use crate::embedded::{self, XMP_PREFIX};
+use crate::hash::Hash;
 use crate::sniff::sniff;
 use crate::xmp::writer::xmp_sidecar;
 
@@ -117,8 +119,8 @@ fn faces_in_a_file_are_found() {
     let with = |more: &str| {
         let packet = xmp_sidecar(&details("a").facts);
         let packet = packet.replace("</rdf:Description>", &format!("{more}</rdf:Description>"));
-        let parts = Parts::of(&picture(ImageFormat::Jpeg)).unwrap();
-        let file = parts.with_packet(&picture(ImageFormat::Jpeg), packet.as_bytes());
+        let container = Container::of(&picture(ImageFormat::Jpeg)).unwrap();
+        let file = container.with_packet(packet.as_bytes());
         embedded::faces(&file.unwrap(), sniff(&picture(ImageFormat::Jpeg)).format)
     };
     assert_eq!(with(""), None);
@@ -152,6 +154,49 @@ fn offsets_of_additional_pictures_in_a_jpeg_stay_correct() {
     assert_eq!(with_details(&file, &ID, None, &details("a")), None);
     let file = with(&[&packet(0), &pictures]);
     assert!(with_details(&file, &ID, None, &details("a")).is_some());
+}
+
+#[test]
+fn what_follows_the_picture_stays() {
+    for format in [ImageFormat::Jpeg, ImageFormat::Png] {
+        let trailer = b"\0\0\0\x18ftypmp42 a video \xff\xd9 SEFT";
+        let file = [&picture(format), &trailer[..]].concat();
+        let copy = with_corrected_exif(&file, &ID, None, &details("a")).unwrap();
+        assert!(copy.ends_with(trailer), "{format:?}");
+        assert!(unchanged_copy(&copy, &ID).is_some(), "{format:?}");
+
+        // Copies that were exported earlier contain this hash.
+        let mut hash = Hash::default();
+        hash.update(&file);
+        let copy = with_details(&file, &ID, None, &details("a")).unwrap();
+        assert_eq!(
+            Container::of(&copy).unwrap().hash_without_packet(),
+            hash.id()
+        );
+    }
+}
+
+#[test]
+fn fill_bytes_are_left_out_unless_further_pictures_would_move() {
+    let original = picture(ImageFormat::Jpeg);
+    let copy = |inserted: &[u8]| {
+        let file = [&original[..2], inserted, &original[2..]].concat();
+        with_corrected_exif(&file, &ID, None, &details("a"))
+    };
+    assert_eq!(pixels(&copy(b"\xff\xff").unwrap()), pixels(&original));
+    assert!(copy(b"\xff\xe2\0\x06MPF\0").is_some());
+    assert_eq!(copy(b"\xff\xe2\0\x06MPF\0\xff\xff"), None);
+}
+
+#[test]
+fn a_wrong_checksum_or_countless_parts_leave_a_file_alone() {
+    let mut png = picture(ImageFormat::Png);
+    *png.last_mut().unwrap() ^= 1;
+    let jpeg = picture(ImageFormat::Jpeg);
+    let comments = b"\xff\xfe\0\x02".repeat(100_000);
+    for file in [png, [&jpeg[..2], &comments, &jpeg[2..]].concat()] {
+        assert_eq!(with_details(&file, &ID, None, &details("a")), None);
+    }
 }
 
 #[test]
