@@ -7,21 +7,14 @@ use std::io::{self, Read};
 /// # Errors
 /// It is neither.
 pub fn decode(bytes: &[u8]) -> io::Result<String> {
-    let wide = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
-        let units = rest.as_chunks().0.iter().copied().map(unit);
-        char::decode_utf16(units).map(Result::ok).collect()
-    };
-    let text = match bytes {
-        [0xFF, 0xFE, rest @ ..] => wide(rest, u16::from_le_bytes),
-        [0xFE, 0xFF, rest @ ..] => wide(rest, u16::from_be_bytes),
-        [0xEF, 0xBB, 0xBF, rest @ ..] | rest => String::from_utf8(rest.to_vec()).ok(),
-    };
-    text.ok_or_else(|| {
-        io::Error::new(
+    let (text, _, is_malformed) = encoding_rs::UTF_8.decode(bytes);
+    if is_malformed {
+        return Err(io::Error::new(
             io::ErrorKind::InvalidData,
             "it is not text in UTF-8 or UTF-16",
-        )
-    })
+        ));
+    }
+    Ok(text.into_owned())
 }
 
 /// Reads at most `bytes_max` bytes, and [decodes](decode) them.

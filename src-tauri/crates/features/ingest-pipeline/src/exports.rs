@@ -23,8 +23,8 @@ use kinfolio_common::limits::{
     EXPORT_DETAILS_BYTES_MAX, EXPORT_FILE_DETAILS_BYTES_MAX, EXPORT_PARSING_BYTES_MAX,
 };
 use kinfolio_formats::details::LibraryEntry;
-use kinfolio_formats::details::words;
 use kinfolio_formats::position::json_number as number;
+use kinfolio_formats::text;
 use kinfolio_messages::Message;
 use serde_json::Value;
 
@@ -126,7 +126,7 @@ impl Exports {
                 is_truncated: true,
                 ..Descriptions::default()
             }),
-            Ok(bytes) => (FORMATS[format].read)(files, &path, &decoded(&bytes)),
+            Ok(bytes) => (FORMATS[format].read)(files, &path, &text::decode(&bytes)),
             Err(error_text) => Some(Descriptions::failed(error_text)),
         };
         let Some(mut descriptions) = descriptions else {
@@ -243,11 +243,6 @@ fn check_parsing(json: &[u8]) -> Result<(), Excess> {
 
 fn unreadable(error: String) -> Message {
     messages::EXPORT_UNREADABLE.with("error", error)
-}
-
-/// Decodes a text file. If it is no valid Unicode, its invalid bytes are read as Windows-1252.
-fn decoded(bytes: &[u8]) -> String {
-    kinfolio_common::text::decode(bytes).unwrap_or_else(|_| words::decoded(bytes, false))
 }
 
 /// The items of a JSON array. Any other value has none.

@@ -16,7 +16,8 @@ use exif::{
 use kinfolio_messages::Message;
 
 use crate::containers::photoshop::{self, Document};
-use crate::containers::{isobmff, old_raw, png_profiles, tiff};
+use crate::containers::tiff_directories::{Directory, Tiff};
+use crate::containers::{chunks, isobmff, old_raw, png_profiles, tiff};
 use crate::details::Account;
 use crate::messages;
 use crate::position::{measured, sexagesimal};
@@ -72,20 +73,10 @@ struct Part {
     first: Context,
 }
 
-/// The EXIF block of a WebP file that has the same prefix as in a JPEG. Source: RIFF Container of the WebP
-/// specification (chunks are padded to even sizes).
+/// The EXIF block of a WebP file that has the same prefix as in a JPEG.
 fn webp_prefixed(bytes: &[u8]) -> Option<&[u8]> {
-    const PREFIX: &[u8] = b"Exif\0\0";
-    let mut rest = bytes.get(12..)?;
-    loop {
-        let (head, behind) = rest.split_at_checked(8)?;
-        let size = u32::from_le_bytes([head[4], head[5], head[6], head[7]]) as usize;
-        let chunk = behind.get(..size)?;
-        if &head[..4] == b"EXIF" {
-            return chunk.strip_prefix(PREFIX);
-        }
-        rest = behind.get(size.checked_add(size % 2)?..)?;
-    }
+    let (_, block) = chunks::webp(bytes).find(|(name, _)| name == b"EXIF")?;
+    block.strip_prefix(b"Exif\0\0")
 }
 
 #[derive(Default)]
@@ -360,42 +351,15 @@ impl Tags {
 
 /// The block with a type for the offsets of directories that the reader knows. DJI, Parrot and others use other ones.
 fn with_known_types(mut block: Vec<u8>) -> Vec<u8> {
-    let is_little = block.starts_with(b"II");
-    let order = |[a, b]: [u8; 2]| {
-        if is_little {
-            u16::from_le_bytes([a, b])
-        } else {
-            u16::from_be_bytes([a, b])
-        }
-    };
-    let short = |block: &[u8], at: usize| Some(order(*block.get(at..)?.first_chunk()?));
-    let first = |block: &[u8]| {
-        let one = short(block, 4)?;
-        let other = short(block, 6)?;
-        let (low, high) = if is_little {
-            (one, other)
-        } else {
-            (other, one)
-        };
-        Some(usize::from(high) << 16 | usize::from(low))
-    };
-    let Some(directory) = first(&block) else {
-        return block;
-    };
-    let entries = short(&block, directory).unwrap_or(0);
-    for entry in 0..usize::from(entries) {
-        let at = directory + 2 + entry * 12 + 2;
-        let is_pointer = short(&block, at - 2).is_some_and(|tag| POINTERS.contains(&tag));
-        if short(&block, at)
-            .is_some_and(|kind| kind == DIRECTORY || (is_pointer && kind == SIGNED_LONG))
-        {
-            let long = if is_little {
-                LONG.to_le_bytes()
-            } else {
-                LONG.to_be_bytes()
-            };
-            block[at..at + 2].copy_from_slice(&long);
-        }
+    let tiff = Tiff::of_exif(&block);
+    let long = tiff.stored::<2>(LONG.into());
+    let entries = tiff.first().into_iter().flat_map(Directory::entries);
+    let unknown = entries.filter(|entry| {
+        entry.kind() == DIRECTORY || entry.kind() == SIGNED_LONG && POINTERS.contains(&entry.tag())
+    });
+    let offsets: Vec<usize> = unknown.map(|entry| entry.offset).collect();
+    for offset in offsets {
+        block[offset + 2..offset + 4].copy_from_slice(&long);
     }
     block
 }
@@ -424,7 +388,7 @@ fn display(value: &Value, tag: Tag, exif: &Exif) -> Option<String> {
         Value::Ascii(lines) => {
             let lines: Vec<_> = lines
                 .iter()
-                .map(|line| String::from_utf8_lossy(line).trim().to_owned())
+                .map(|line| crate::text::decode(line).trim().to_owned())
                 .collect();
             lines.join(", ").trim_matches(['\0', ' ']).to_owned()
         }

@@ -2,11 +2,14 @@
 //!
 //! Source: IPTC-NAA Information Interchange Model 4.2. This module does not know where the data is in a file.
 
+use std::ops::RangeInclusive;
+
+use encoding_rs::{Encoding, UTF_8};
 use kinfolio_common::limits::FILE_LABELS_MAX;
 
 use crate::details::{Account, words};
 use crate::exif::update::Corrections;
-use crate::taken;
+use crate::{taken, text};
 
 /// Record 2 describes the image; record 1 contains the character set.
 const CHARSET: (u8, u8) = (1, 90);
@@ -18,6 +21,8 @@ const PLACE: [(u8, u8); 4] = [(2, 92), (2, 90), (2, 95), (2, 101)];
 /// Date and time, each in its own data set: when the image was created, and when it was digitised.
 const CREATED: [(u8, u8); 2] = [(2, 55), (2, 60)];
 const DIGITISED: [(u8, u8); 2] = [(2, 62), (2, 63)];
+/// The data sets that are text.
+const TEXTS: RangeInclusive<(u8, u8)> = (2, 3)..=(2, 122);
 /// Maximum number of data sets that are read.
 const SETS_MAX: usize = 4096;
 
@@ -29,9 +34,8 @@ pub(crate) fn read(bytes: &[u8]) -> Account {
             .filter(move |set| set.0 == name)
             .map(|set| set.1)
     };
-    // ESC % G declares UTF-8; many programs use it without declaring it.
-    let is_utf8 = of(CHARSET).any(|set| set == b"\x1b%G");
-    let text = |bytes| words::decoded(bytes, is_utf8);
+    let encoding = encoding(&sets);
+    let text = |bytes| encoding.decode(bytes).0;
     let caption = |name| of(name).find_map(|bytes| words::caption(&text(bytes)));
     let keywords = of(KEYWORD)
         .take(FILE_LABELS_MAX)
@@ -54,15 +58,14 @@ pub(crate) fn read(bytes: &[u8]) -> Account {
 /// The data sets with these corrections, in UTF-8. A corrected position removes the names of places.
 pub(crate) fn corrected(bytes: &[u8], corrections: Corrections<'_>) -> Vec<u8> {
     let sets = data_sets(bytes);
-    let is_utf8 = sets.contains(&(CHARSET, b"\x1b%G"));
+    let encoding = encoding(&sets);
     let kept = sets.into_iter().filter_map(|(name, value)| match name {
         CHARSET => None,
         CAPTION if corrections.caption.is_some() => None,
         TITLE if corrections.title.is_some() => None,
         (2, 26 | 27 | 90 | 92 | 95 | 100 | 101) if corrections.position.is_some() => None,
         _ if CREATED.contains(&name) && corrections.taken.is_some() => None,
-        // The others are not text.
-        (2, 3..=122) => Some((name, words::decoded(value, is_utf8).into_bytes())),
+        _ if TEXTS.contains(&name) => Some((name, encoding.decode(value).0.as_bytes().to_vec())),
         _ => Some((name, value.to_vec())),
     });
     let mut sets: Vec<_> = kept.chain([(CHARSET, b"\x1b%G".to_vec())]).collect();
@@ -91,6 +94,17 @@ pub(crate) fn corrected(bytes: &[u8], corrections: Corrections<'_>) -> Vec<u8> {
         Some([&[0x1C, record, number], &length[..], &value].concat())
     });
     written.flatten().collect()
+}
+
+/// The encoding of all texts. `ESC % G` declares UTF-8, but most programs declare nothing.
+///
+/// The texts in EXIF are no evidence, because ExifTool writes UTF-8 there and Windows-1252 here.
+fn encoding(sets: &[((u8, u8), &[u8])]) -> &'static Encoding {
+    if sets.contains(&(CHARSET, b"\x1b%G")) {
+        return UTF_8;
+    }
+    let texts = sets.iter().filter(|(name, _)| TEXTS.contains(name));
+    text::guess(texts.map(|(_, text)| *text))
 }
 
 /// The number and content of each data set.
@@ -135,16 +149,39 @@ mod tests {
             Some("two\nlines"),
         );
         check(
-            &[
-                set(KEYWORD, b"Caf\xe9"),
-                set(KEYWORD, cafe),
-                set(TITLE, b"T"),
-            ],
+            &[set(KEYWORD, b"Caf\xe9"), set(TITLE, b"T")],
             &["Café"],
             Some("T"),
         );
+        check(&[set(KEYWORD, cafe)], &["Café"], None);
+        // Declared UTF-8 that is cut within its last letter.
+        let cut = [set(CHARSET, b"\x1b%G"), set(KEYWORD, b"Gr\xc3\xbc\xc3")];
+        check(&cut, &["Grü\u{fffd}"], None);
         check(&[set(TITLE, b"T"), set(CAPTION, b"C")], &[], Some("C"));
         check(&[set(CAPTION, b" \0")], &[], None);
+    }
+
+    #[test]
+    fn a_caption_tells_the_code_page_of_short_keywords() {
+        let caption = "Бабушка с внуками собирает яблоки на даче";
+        let russian = |name, text| set(name, &encoding_rs::WINDOWS_1251.encode(text).0);
+        let old = [
+            russian(KEYWORD, "семья"),
+            russian(KEYWORD, "дача"),
+            russian(CAPTION, caption),
+        ]
+        .concat();
+        let nothing = Corrections {
+            taken: None,
+            position: None,
+            caption: None,
+            title: None,
+        };
+        for sets in [corrected(&old, nothing), old] {
+            let account = read(&sets);
+            assert_eq!(account.keywords, ["семья", "дача"]);
+            assert_eq!(account.caption.as_deref(), Some(caption));
+        }
     }
 
     #[test]

@@ -27,6 +27,7 @@ pub mod sidecars;
 pub mod sniff;
 pub mod taken;
 pub mod takeout;
+pub mod text;
 pub mod variants;
 pub mod xmp;
 

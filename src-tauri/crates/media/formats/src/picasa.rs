@@ -17,6 +17,7 @@ use quick_xml::events::Event;
 
 use crate::details::{Account, words};
 use crate::takeout::names;
+use crate::text;
 
 pub use hiding::Hiding;
 
@@ -44,7 +45,7 @@ pub fn read(
     bytes: &[u8],
     elsewhere: impl FnOnce() -> Contacts,
 ) -> Option<HashMap<String, Arc<Account>>> {
-    let text = text(bytes);
+    let text = text::decode(bytes);
     let sections = sections(&text).ok()?;
     let own = contacts(bytes);
     let elsewhere = LazyCell::new(elsewhere);
@@ -75,7 +76,7 @@ pub fn contact_files() -> BTreeSet<&'static str> {
 
 /// The people in one of [`FILES`], as `8e62398ebda8c1a5=Anna;;`, or in one of [`CONTACTS`].
 pub fn contacts(bytes: &[u8]) -> Contacts {
-    let text = text(bytes);
+    let text = text::decode(bytes);
     let sections = sections(&text).ok();
     let mut named = sections
         .and_then(|mut all| all.remove("Contacts2"))
@@ -101,12 +102,6 @@ pub fn contacts(bytes: &[u8]) -> Contacts {
         .into_iter()
         .filter_map(|(id, name)| Some((id, words::name(&name)?)))
         .collect()
-}
-
-fn text(bytes: &[u8]) -> String {
-    kinfolio_common::text::decode(bytes).unwrap_or_else(|_| {
-        words::decoded(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes), false)
-    })
 }
 
 fn lines(text: &str) -> impl Iterator<Item = &str> {

@@ -17,6 +17,7 @@ use std::collections::HashSet;
 use crate::details::{Account, Removed, words};
 use crate::position::{is_unreadable, measured};
 use crate::taken::{self, Evidence};
+use crate::text::decode_xml;
 use kinfolio_common::limits::{FILE_LABELS_MAX, SIDECAR_BYTES_MAX};
 use kinfolio_metadata::Position;
 use tree::{Namespace, Node};
@@ -46,59 +47,10 @@ fn text(bytes: &[u8]) -> Result<Cow<'_, str>, String> {
     }
     // Programs pad packets with spaces, and some with zeros.
     let padding = ['\0', ' ', '\u{feff}'];
-    Ok(match decoded(bytes)? {
+    Ok(match decode_xml(bytes) {
         Cow::Borrowed(text) => Cow::Borrowed(text.trim_matches(padding)),
         Cow::Owned(text) => Cow::Owned(text.trim_matches(padding).to_owned()),
     })
-}
-
-/// Encodings that can be declared in the first line and that are read, in lower case.
-const ENCODINGS: [&str; 6] = [
-    "utf-8",
-    "utf8",
-    "us-ascii",
-    "iso-8859-1",
-    "latin1",
-    "windows-1252",
-];
-
-/// Decodes UTF-8, UTF-16, and the encodings of Western Windows programs, whether declared or not.
-fn decoded(bytes: &[u8]) -> Result<Cow<'_, str>, String> {
-    let wide = |order: fn([u8; 2]) -> u16| {
-        let units = bytes.chunks_exact(2).map(|pair| order([pair[0], pair[1]]));
-        let chars = char::decode_utf16(units);
-        let text: String = chars
-            .map(|c| c.unwrap_or(char::REPLACEMENT_CHARACTER))
-            .collect();
-        Ok(Cow::Owned(text))
-    };
-    match bytes {
-        [0xFE, 0xFF, ..] | [0, b'<', ..] => wide(u16::from_be_bytes),
-        [0xFF, 0xFE, ..] | [b'<', 0, ..] => wide(u16::from_le_bytes),
-        _ => match (std::str::from_utf8(bytes), declared_encoding(bytes)) {
-            (Ok(text), _) => Ok(Cow::Borrowed(text)),
-            (Err(_), Some(name)) if !ENCODINGS.contains(&name.to_lowercase().as_str()) => Err(
-                format!("its encoding is {name}; save it as UTF-8 and import it again"),
-            ),
-            (Err(_), _) => Ok(Cow::Owned(words::decoded(bytes, false))),
-        },
-    }
-}
-
-/// The encoding that the first line of an XML file names.
-fn declared_encoding(bytes: &[u8]) -> Option<&str> {
-    let bytes = bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes);
-    let declaration = bytes.trim_ascii_start().strip_prefix(b"<?xml")?;
-    let end = declaration.iter().position(|byte| *byte == b'>')?;
-    let declaration = std::str::from_utf8(&declaration[..end]).ok()?;
-    let value = declaration
-        .split_once("encoding")?
-        .1
-        .trim_start()
-        .strip_prefix('=')?;
-    let value = value.trim_start();
-    let quote = value.chars().next().filter(|c| matches!(c, '"' | '\''))?;
-    Some(value[1..].split_once(quote)?.0)
 }
 
 fn is_wanted(namespace: Namespace, local: &str) -> bool {

@@ -22,9 +22,10 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
 
 use kinfolio_common::budget::Budget;
+use kinfolio_formats::text;
 use kinfolio_messages::Message;
 
-use super::{ExportInfo, Files, decoded, folded_name, has_extension, unreadable};
+use super::{ExportInfo, Files, folded_name, has_extension, unreadable};
 use crate::messages;
 use details::Details;
 use names::Names;
@@ -138,7 +139,7 @@ fn read_details<'a>(
 ) -> ListKind<'a> {
     let is_named_as_details = has_details_list_name(list);
     let text = match files.read(list) {
-        Ok(bytes) => decoded(&bytes),
+        Ok(bytes) => text::decode(&bytes).into_owned(),
         // An unreadable file with this name, or in the folder of the photos, may be the list that hides some of them.
         Err(why) if is_named_as_details || PHOTOS.contains(&&*folded_name(folder(list))) => {
             return ListKind::NotUnderstood(unreadable(why));

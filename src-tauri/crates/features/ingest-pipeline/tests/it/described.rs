@@ -54,6 +54,15 @@ fn check(name: &str, bytes: &[u8], tags: &[&str], caption: Option<&str>) {
 }
 
 #[test]
+fn an_old_russian_caption_is_readable() {
+    // Windows-1251, which the file does not declare.
+    let caption = b"\xc1\xe0\xe1\xf3\xf8\xea\xe0 \xed\xe0 \xe4\xe0\xf7\xe5";
+    let iptc = photoshop(&[((2, 25), b"\xf1\xe5\xec\xfc\xff"), ((2, 120), caption)]);
+    let file = segment(&photo(1), 0xED, &iptc);
+    check("old.jpg", &file, &["семья"], Some("Бабушка на даче"));
+}
+
+#[test]
 fn xmp_iptc_and_exif_details_are_read_from_jpegs() {
     let xmp = [
         b"http://ns.adobe.com/xap/1.0/\0",

@@ -98,28 +98,6 @@ pub fn is_camera_default(caption: &str) -> bool {
     is_maker || is_bracketed || is_path || is_code || is_listed
 }
 
-/// Windows-1252 from 0x80. The rest of it is Latin-1, and so are the five bytes that it leaves undefined.
-const WINDOWS_1252: [char; 32] = [
-    '€', '\u{81}', '‚', 'ƒ', '„', '…', '†', '‡', 'ˆ', '‰', 'Š', '‹', 'Œ', '\u{8d}', 'Ž', '\u{8f}',
-    '\u{90}', '‘', '’', '“', '”', '•', '–', '—', '˜', '™', 'š', '›', 'œ', '\u{9d}', 'ž', 'Ÿ',
-];
-
-/// Decodes UTF-8. Unless it is declared, bytes that are no UTF-8 are read as Windows-1252, which includes Latin-1.
-pub fn decoded(bytes: &[u8], is_utf8: bool) -> String {
-    if is_utf8 {
-        return String::from_utf8_lossy(bytes).into_owned();
-    }
-    let mut text = String::with_capacity(bytes.len());
-    for chunk in bytes.utf8_chunks() {
-        text.push_str(chunk.valid());
-        text.extend(chunk.invalid().iter().map(|byte| match byte {
-            0x80..0xA0 => WINDOWS_1252[usize::from(byte - 0x80)],
-            _ => char::from(*byte),
-        }));
-    }
-    text
-}
-
 /// A rating from one to five stars; zero and less (rejected) are none.
 pub(crate) fn stars(number: f64) -> Option<u8> {
     let stars = number.round();
@@ -249,19 +227,6 @@ mod tests {
         ] {
             assert!(!is_camera_default(caption), "{caption}");
         }
-    }
-
-    #[test]
-    fn text_from_windows_programs_is_decoded_correctly() {
-        fn check(bytes: &[u8], expect: &str) {
-            assert_eq!(decoded(bytes, false), expect);
-        }
-        check(b"Oma\x92s 70. \x96 f\xfcr 5 \x80", "Oma’s 70. – für 5 €");
-        check(b"\x8akoda \x84Caf\xe9\x93", "Škoda „Café“");
-        check("Škoda".as_bytes(), "Škoda");
-        // Cut within its last letter.
-        check(b"Gr\xc3\xbc\xc3\x9fe \xc3", "Grüße Ã");
-        assert_eq!(decoded(b"Gr\xfc\xc3\x9f", true), "Gr\u{fffd}ß");
     }
 
     #[test]

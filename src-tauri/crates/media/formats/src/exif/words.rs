@@ -2,10 +2,12 @@
 //!
 //! `UserComment` is not read as a caption, because cameras and apps fill it with their own data.
 
+use encoding_rs::UTF_16LE;
 use exif::{Context, In, Tag, Value};
 
 use super::Tags;
 use crate::details::{Account, words};
+use crate::text;
 
 const RATING: Tag = Tag(Context::Tiff, 0x4746);
 const XP_TITLE: Tag = Tag(Context::Tiff, 0x9C9B);
@@ -18,7 +20,7 @@ pub(super) fn read(tags: &Tags) -> Account {
     let description = match tags.get(Tag::ImageDescription) {
         Some(Value::Ascii(lines)) => lines
             .iter()
-            .find_map(|line| words::caption(&words::decoded(line, false))),
+            .find_map(|line| words::caption(&text::decode(line))),
         Some(Value::Unknown(UTF8, ..)) => {
             utf8(tags, Tag::ImageDescription).and_then(words::caption)
         }
@@ -98,11 +100,9 @@ fn wide(value: &Value) -> Option<String> {
     let (Value::Byte(bytes) | Value::Undefined(bytes, _)) = value else {
         return None;
     };
-    let units = bytes
-        .chunks_exact(2)
-        .map(|pair| u16::from_le_bytes([pair[0], pair[1]]));
-    let text = char::decode_utf16(units).map(|c| c.unwrap_or(char::REPLACEMENT_CHARACTER));
-    Some(text.take_while(|c| *c != '\0').collect())
+    // Some programs end the text with a single zero byte.
+    let (text, _) = UTF_16LE.decode_with_bom_removal(bytes.as_chunks::<2>().0.as_flattened());
+    text.split('\0').next().map(str::to_owned)
 }
 
 #[cfg(test)]
@@ -137,6 +137,7 @@ mod tests {
         }
         check(2, "Grüße\0".as_bytes(), Some("Grüße"));
         check(2, b"f\xfcr 5 \x80\0", Some("für 5 €"));
+        check(2, b"\xcc\xee\xf0\xe5\0", Some("Море"));
         check(129, "Grüße aus Łódź\0".as_bytes(), Some("Grüße aus Łódź"));
         check(129, "Öl\0".as_bytes(), Some("Öl"));
         check(129, b"SONY DSC\0", None);

@@ -3,8 +3,9 @@
 
 use std::collections::HashSet;
 
-use super::{lines, text};
+use super::lines;
 use crate::takeout::names::folded;
+use crate::text;
 
 /// How the word "hidden" begins in the languages of Picasa.
 ///
@@ -24,15 +25,15 @@ pub struct Hiding {
     is_folder_hidden: bool,
     /// The normalised names of the photos that are hidden one by one.
     photos: HashSet<String>,
-    /// The [`outline`]s of the hidden names that are in a code page of Windows. The file does not say in which, so
-    /// `Фото.jpg` cannot be told from other names in that script, and all of them are hidden.
+    /// The [`outline`]s of the hidden names that are in a code page of Windows. The file does not say in which, and
+    /// a wrong guess must not show `Фото.jpg`. So all names that it could stand for are hidden.
     outlines: HashSet<String>,
 }
 
 impl Hiding {
     /// Adds the marks in one of [`FILES`](super::FILES).
     pub fn add(&mut self, bytes: &[u8]) {
-        let text = text(bytes);
+        let text = text::decode(bytes);
         let is_in_code_page = kinfolio_common::text::decode(bytes).is_err();
         let mut section = "";
         for line in lines(&text) {

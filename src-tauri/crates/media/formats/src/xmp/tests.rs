@@ -312,7 +312,7 @@ fn the_encoding_of_a_sidecar_is_respected() {
         latin(&xml("")),
         // Declared wrongly, as after saving it in another editor.
         latin(&xml(r#"<?xml version="1.0" encoding="UTF-8"?>"#)),
-        xml(one).into_bytes(),
+        xml("").into_bytes(),
         wide(&xml("")),
         wide(&xml(r#"<?xml version="1.0" encoding="UTF-16"?>"#)),
     ] {
@@ -325,15 +325,15 @@ fn the_encoding_of_a_sidecar_is_respected() {
         );
     }
     let greek = latin(&xml(r#"<?xml version="1.0" encoding="ISO-8859-7"?>"#));
-    let error = "its encoding is ISO-8859-7; save it as UTF-8 and import it again";
-    assert_eq!(read(&greek), Err(error.to_owned()));
+    assert_eq!(read(&greek).unwrap().keywords, ["Grόίe"]);
     for strange in [
         "<?xml encoding",
         "<?xml encoding=?>",
         "<?xml encoding='\u{fc}?>",
         "<?xml",
     ] {
-        assert_eq!(declared_encoding(strange.as_bytes()), None, "{strange}");
+        let named = crate::text::named_in_xml(strange.as_bytes());
+        assert_eq!(named, None, "{strange}");
     }
 }
 

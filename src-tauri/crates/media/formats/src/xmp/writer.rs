@@ -412,15 +412,15 @@ fn list(packet: &mut Packet, name: &str, kind: &str, items: &[String]) {
     );
 }
 
-/// Escapes text for XML, and drops characters that XML 1.0 forbids. Line breaks are escaped too, because XML would
-/// normalise them.
+/// Escapes text for XML, and drops characters that XML 1.0 forbids. Carriage returns are escaped too, because XML
+/// would normalise them.
 fn escaped(text: &str) -> String {
     let forbidden = |c: &char| {
         let low = matches!(c, '\0'..='\u{8}' | '\u{b}' | '\u{c}' | '\u{e}'..='\u{1f}');
         low || matches!(c, '\u{fffe}' | '\u{ffff}')
     };
     let allowed: String = text.chars().filter(|c| !forbidden(c)).collect();
-    escape(allowed).replace('\r', "&#13;")
+    escape(allowed).into_owned()
 }
 
 /// `DD,MM.mmmmmmmmN`; the last digit is less than the width of a hair.

@@ -7,11 +7,12 @@ use std::path::Path;
 use kinfolio_common::budget::Budget;
 use kinfolio_common::limits::EXPORT_FILE_DETAILS_BYTES_MAX;
 use kinfolio_formats::takeout::names::folded;
+use kinfolio_formats::text;
 
 use super::names::Names;
 use super::table::{Column, Table};
 use super::{ByPath, Unmatched};
-use crate::exports::{ExportInfo, Files, decoded, unreadable};
+use crate::exports::{ExportInfo, Files, unreadable};
 use crate::messages;
 use kinfolio_formats::endings::has_media_name;
 
@@ -26,7 +27,7 @@ pub(super) fn read(
     infos: &mut ByPath,
 ) {
     let text = match files.read(list) {
-        Ok(bytes) => decoded(&bytes),
+        Ok(bytes) => text::decode(&bytes).into_owned(),
         Err(why) => {
             infos.insert(list.to_owned(), ExportInfo::of_notes(Some(unreadable(why))));
             return;
