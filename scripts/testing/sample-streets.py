@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes tests/it/streets.pmtiles: a made-up grid of streets where Florence is, with the layers of Protomaps.
+"""Writes tests/it/library/streets/sample.pmtiles: a made-up grid of streets where Florence is, with the layers of Protomaps.
 
 Needs the packages pmtiles and mapbox-vector-tile, so that Kinfolio's reader is tested against another writer.
 """
@@ -36,7 +36,7 @@ def tile() -> bytes:
 def main() -> None:
     tiles = [(14, x, y) for x in range(8700, 8709) for y in range(5968, 5977)]
     ids = {zxy_to_tileid(z - up, x >> up, y >> up) for z, x, y in tiles for up in range(5)}
-    with write(Path(__file__).parents[2] / "tests/it/streets.pmtiles") as writer:
+    with write(Path(__file__).parents[2] / "tests/it/library/streets/sample.pmtiles") as writer:
         for tile_id in sorted(ids):
             writer.write_tile(tile_id, tile())
         bounds = {"min_lon_e7": 111_620_000, "min_lat_e7": 436_920_000}

@@ -1,7 +1,9 @@
-//! Who may use the API: tokens, the password, sessions, TLS and proxies.
+//! Who may use the API and read the library: tokens, the password, sessions, TLS, proxies and other accounts.
 
 mod catching_up;
 mod hidden_lock;
+mod other_accounts;
+mod permissions;
 mod requests;
 mod restored;
 mod routes;

@@ -1,6 +1,18 @@
 //! The household's backup, with the real program and services that stand for the clouds: each
 //! original gets there once, comes back byte for byte, and no trouble with it stops anything else.
 
+pub(crate) mod alternating_pcs;
+mod branches;
+pub(crate) mod clouds;
+mod defaults;
+pub(crate) mod disks;
+mod joining_branches;
+mod purging;
+mod restore;
+mod same_disk;
+mod setup;
+mod voting;
+
 use std::fs;
 
 use harness::emulator::{Cloud, Emulator};

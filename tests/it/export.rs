@@ -5,6 +5,8 @@ mod bad_input;
 mod closed;
 mod folders;
 mod round_trip;
+pub(crate) mod sidecars;
+mod updated_folder;
 mod videos;
 mod ways_out;
 
@@ -125,7 +127,8 @@ fn edit(home: &Household, name: &str, values: &Value) {
         .iter()
         .find(|photo| photo["name"] == name)
         .unwrap()["id"];
-    let _ = crate::adjustments::change(&home.at_socket(), id.as_str().unwrap(), values).is(200);
+    let _ = crate::library::adjustments::change(&home.at_socket(), id.as_str().unwrap(), values)
+        .is(200);
 }
 
 fn ids(home: &Household, query: &str) -> Vec<String> {

@@ -1,4 +1,9 @@
-//! The switch for phones, their port, their name on the network, and what their tokens allow.
+//! Phones: the switch for them, their port, their name on the network, what their tokens allow, and their uploads.
+
+mod absent_devices;
+pub(crate) mod immich;
+mod library_copy;
+mod oversized_uploads;
 
 use std::fs;
 use std::process::Command;
@@ -13,7 +18,7 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use crate::access::add_token;
-use crate::adjustments::{gradient, upload};
+use crate::library::adjustments::{gradient, upload};
 
 /// Allows phones, and returns the token of a new one.
 pub(crate) fn connect(home: &Household, name: &str) -> String {
@@ -222,13 +227,13 @@ fn the_history_names_the_phone_that_made_a_change() {
     let home = Household::found();
     let node = home.serve();
     let client = node.client();
-    let id = crate::adjustments::upload(&client, "a.txt", b"a");
+    let id = crate::library::adjustments::upload(&client, "a.txt", b"a");
     home.run(["phones", "on"]).succeeded();
     let connected = home.json(["phones", "add", "Kitchen", "--family"]);
     let phone = Client::new(node.api(), connected["token"].as_str());
     for (caller, rating) in [(&phone, 3), (&client, 4)] {
         assert_eq!(
-            crate::adjustments::change(caller, &id, &json!({ "rating": rating })).status,
+            crate::library::adjustments::change(caller, &id, &json!({ "rating": rating })).status,
             200
         );
     }
@@ -415,7 +420,7 @@ fn system_a_phone_finds_the_device_that_is_awake_by_one_name_and_one_certificate
         let resolved = || {
             on_phone(
                 Command::new("python3")
-                    .arg(project("tests/it/resolve-local.py"))
+                    .arg(project("tests/it/phones/resolve-local.py"))
                     .arg(host),
             )
             .stdout

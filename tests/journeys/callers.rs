@@ -8,7 +8,7 @@ use crate::looks::{faults, for_each_page, organised};
 use crate::steps::{TILES, click, named, open_page, until_drawn};
 
 /// Notes each request that is refused. Changes are held back, so that the pages stay as they are, and are looked up in
-/// the server's list, which `tests/it/permissions.rs` compares with its answers.
+/// the server's list, which `tests/it/access/permissions.rs` compares with its answers.
 const WATCH: &str = r"
     const send = window.fetch;
     const may = send('/api/v1/session').then((answer) => answer.json());

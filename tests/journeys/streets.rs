@@ -47,7 +47,7 @@ fn a_zoomed_in_map_shows_towns_or_streets(kind: Kind) -> Result<(), Failure> {
     session.picture("map-close")?;
 
     let damaged = session.household.folder("damaged.pmtiles");
-    let map = project("tests/it/streets.pmtiles");
+    let map = project("tests/it/library/streets/sample.pmtiles");
     if kind == Kind::Browser {
         fs::write(&damaged, &fs::read(&map)?[..500])?;
         open_page(page, "settings")?;

@@ -295,7 +295,7 @@ fn move_in(device: &Device, folder: &Path, pictures: &[&[u8]]) -> Option<Value> 
     let address = free_address();
     let _server = Server::start(
         Command::new("python3")
-            .arg(project("tests/it/other-libraries.py"))
+            .arg(project("tests/it/ingest/other_programs/other-libraries.py"))
             .arg("immich")
             .arg(folder)
             .arg(&address),

@@ -10,8 +10,8 @@ use serde_json::json;
 
 use super::hidden_lock::unlock;
 use super::{add_token, status};
-use crate::adjustments::upload;
-use crate::links::link;
+use crate::library::adjustments::upload;
+use crate::sharing::links::link;
 
 fn visit(node: &Node, secret: &str) -> u16 {
     let visit = json!({ "secret": secret });

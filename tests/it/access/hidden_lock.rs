@@ -8,7 +8,7 @@ use harness::prng::Prng;
 use serde_json::{Value, json};
 
 use super::{PASSWORD, add_token, set_password, status};
-use crate::adjustments::upload;
+use crate::library::adjustments::upload;
 
 pub(super) fn unlock(client: &Client, password: Option<&str>) -> Answer {
     let body = json!({ "password": password });

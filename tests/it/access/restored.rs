@@ -12,8 +12,8 @@ use serde_json::{Value, json};
 
 use super::hidden_lock::unlock;
 use super::{PASSWORD, add_token, set_password, status};
-use crate::adjustments::upload;
-use crate::links::link;
+use crate::library::adjustments::upload;
+use crate::sharing::links::link;
 
 /// A PC with a password, a link, a program's token, a phone and a hidden photo. It is off, and its backup has all that.
 struct Family {

@@ -10,7 +10,7 @@ use harness::pictures::{png_bomb, put};
 use serde_json::{Value, json};
 
 use super::{download, edit, export, files, ids, import, make, paths, unzip};
-use crate::links::{Visitor, link};
+use crate::sharing::links::{Visitor, link};
 
 const LIST: &str = "! Missing files.txt";
 

@@ -150,7 +150,11 @@ fn embedding_brings_back_no_removed_position_or_caption() {
         "-pix_fmt yuv420p -metadata location=+43.77+011.25/",
     );
     let heic = home.folder("in/phone.heic");
-    fs::copy(project("tests/it/cases/heic-named-jpg/photo.heic"), &heic).unwrap();
+    fs::copy(
+        project("tests/it/ingest/cases/heic-named-jpg/photo.heic"),
+        &heic,
+    )
+    .unwrap();
     let place = "-GPSLatitude=43.77 -GPSLatitudeRef=N -GPSLongitude=11.25 -GPSLongitudeRef=E";
     tag(&heic, place);
     let caption = "-ImageDescription=Secret -Comment=Secret -xmp:Description=Secret";

@@ -215,7 +215,8 @@ fn corrections_reach_exif_iptc_and_the_time_of_the_file() {
                 "{name}: {text}"
             );
             let asked = "-T -n -exif:DateTimeOriginal -Model -Warning -Composite:GPSLatitude -exif:ImageDescription";
-            let read = crate::sidecars::exiftool(&asked.split(' ').collect::<Vec<_>>(), &copy);
+            let read =
+                crate::export::sidecars::exiftool(&asked.split(' ').collect::<Vec<_>>(), &copy);
             let rest = if position.is_null() {
                 "-\t-"
             } else {

@@ -9,7 +9,7 @@ use harness::tools::project;
 use serde_json::{Value, json};
 
 use super::{download, edit, export, files, import, make, paths, tag, unzip};
-use crate::links::{Visitor, link};
+use crate::sharing::links::{Visitor, link};
 
 /// How the copies travel. Dragging writes a folder, and sending, copying and printing fetch single files.
 #[derive(Clone, Copy, Debug)]
@@ -58,7 +58,7 @@ fn every_kind(folder: &Path) {
         );
     }
     fs::copy(
-        project("tests/it/cases/heic-named-jpg/photo.heic"),
+        project("tests/it/ingest/cases/heic-named-jpg/photo.heic"),
         folder.join("heic.heic"),
     )
     .unwrap();

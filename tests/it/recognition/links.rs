@@ -9,7 +9,7 @@ use harness::vision::{install_models, picture, wait_for_job};
 use serde_json::{Value, json};
 
 use super::{found, search};
-use crate::links::{Visitor, link};
+use crate::sharing::links::{Visitor, link};
 
 const CAT: &str = "photos/c1.png";
 

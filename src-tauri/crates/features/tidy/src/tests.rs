@@ -1,4 +1,4 @@
-//! The rules of each card, on photos that exist only as facts. `tests/it/tidy_up.rs` has real files.
+//! The rules of each card, on photos that exist only as facts. `tests/it/tidy/proposals.rs` has real files.
 
 mod dates;
 mod journeys;

@@ -262,7 +262,7 @@ mod tests {
 
     #[test]
     fn a_corrupted_archive_never_returns_a_wrong_tile_and_truncation_is_detected() {
-        let whole = include_bytes!("../../../../../tests/it/streets.pmtiles");
+        let whole = include_bytes!("../../../../../tests/it/library/streets/sample.pmtiles");
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("map");
         let read = |bytes: &[u8]| {

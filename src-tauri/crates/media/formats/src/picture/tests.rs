@@ -1,4 +1,4 @@
-//! Small files that differ in one thing. `tests/it/versions` changes real files with exiftool.
+//! Small files that differ in one thing. `tests/it/ingest/versions` changes real files with exiftool.
 
 use std::io::Cursor;
 

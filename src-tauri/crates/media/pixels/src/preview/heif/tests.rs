@@ -66,7 +66,7 @@ fn ffmpeg_draws_a_picture_that_heifer_refuses() {
         return harness::skip::because("ffmpeg is missing");
     };
     let budget = Budget::new(BUDGET_BYTES, LARGE_PX);
-    let path = harness::tools::project("tests/it/cases/heic-named-jpg/photo.heic");
+    let path = harness::tools::project("tests/it/ingest/cases/heic-named-jpg/photo.heic");
     let mut bytes = std::fs::read(path).unwrap();
     let expected = decode(&bytes, None, None, &budget).unwrap();
     bytes[LENGTH_AT] += STRAY_UNIT.len() as u8;

@@ -1,0 +1,15 @@
+//! Browsing and editing one library: albums, tags, edited and hidden photos, videos and maps, and rebuilding its
+//! catalogue and index.
+
+pub(crate) mod adjustments;
+mod albums;
+mod clock_correction;
+mod hidden;
+mod interrupted_changes;
+mod organising;
+mod redo;
+mod reindex;
+mod streets;
+mod titles;
+pub(crate) mod videos;
+mod whole_photos;

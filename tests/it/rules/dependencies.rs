@@ -1,0 +1,199 @@
+//! Which crate may use which, and which features of their dependencies the programs and the tests turn on.
+
+use std::collections::BTreeSet;
+use std::process::Command;
+
+use harness::library::ran;
+use serde_json::Value;
+
+use super::project::{crates, root};
+
+/// The crates that each of our crates may use.
+#[rustfmt::skip]
+const DEPENDENCIES: [(&str, &str); 45] = [
+    ("common", ""),
+    ("power", ""),
+    ("environment", "common power"),
+    ("messages", ""),
+    ("consensus", ""),
+    ("chain", "common"),
+    ("proof", ""),
+    ("transport", "chain consensus environment"),
+    ("node", "chain common consensus environment messages transport"),
+    ("places", ""),
+    ("resize", ""),
+    ("metadata", "common messages"),
+    ("formats", "common environment messages metadata places"),
+    ("pixels", "common environment formats messages metadata resize"),
+    ("stores", "common environment formats messages metadata pixels"),
+    ("samples", "formats metadata pixels resize"),
+    ("vision", "common metadata resize"),
+    ("edits", "chain common messages metadata"),
+    ("catalog", "chain common edits metadata"),
+    ("search", "catalog common messages places"),
+    ("core", "catalog common environment formats messages node places search stores"),
+    ("backup-store", "common environment"),
+    ("backup-branches", "backup-store catalog core environment messages node"),
+    ("backup", "backup-branches backup-store catalog common core environment messages node stores"),
+    ("replication", "catalog common core environment formats messages node stores"),
+    ("ingest-pipeline", "common environment formats messages metadata pixels stores"),
+    ("ingest", "catalog common core environment formats ingest-pipeline messages node search stores"),
+    ("access", "catalog common core environment node"),
+    ("recognition", "catalog common core environment formats node pixels search stores vision"),
+    ("export", "catalog common core environment formats messages pixels stores vision"),
+    ("tidy", "catalog common core environment formats pixels places search stores"),
+    ("sharing", "catalog core environment stores"),
+    ("library", "access backup catalog common core environment export formats ingest ingest-pipeline messages node pixels places recognition replication samples search sharing stores tidy vision"),
+    ("immich", "common environment http-server library"),
+    ("api-types", "common environment library"),
+    ("http-access", "api-types http-server library monitoring"),
+    ("http-api", "api-types common environment http-access http-server immich library monitoring webhooks"),
+    ("http-server", "common environment library monitoring"),
+    ("monitoring", "environment library"),
+    ("web-ui", "api-types"),
+    ("webdav", "api-types common environment http-access library"),
+    ("webhooks", "api-types environment library monitoring"),
+    ("http", "api-types common environment http-access http-api http-server immich library monitoring web-ui webdav"),
+    ("cli", "api-types common environment http http-server library monitoring webhooks"),
+    ("desktop", "api-types common environment http http-server library monitoring webhooks"),
+];
+
+/// The folders of `src-tauri/crates`, from the bottom up.
+const LAYERS: [&str; 7] = [
+    "base",
+    "ledger",
+    "media",
+    "state",
+    "features",
+    "library",
+    "interfaces",
+];
+
+/// The features of a library. None of them may use another one, whatever the list above says.
+const FEATURES: [&str; 8] = [
+    "access",
+    "backup",
+    "export",
+    "ingest",
+    "recognition",
+    "replication",
+    "sharing",
+    "tidy",
+];
+
+/// Packages under `tests/` and `bench/`, which may use all crates.
+const TESTS: [&str; 4] = [
+    "kinfolio-tests",
+    "kinfolio-sim",
+    "kinfolio-bench",
+    "kinfolio-fuzz",
+];
+
+#[test]
+fn a_crate_uses_only_its_own_layer_and_those_below() {
+    let crates = crates();
+    let layer = |name: &str| {
+        let folder = crates.get(name)?;
+        let is_in = |layer: &&str| folder.starts_with(root().join("src-tauri/crates").join(layer));
+        Some(LAYERS.iter().position(is_in).expect("a known layer"))
+    };
+    for (name, used) in DEPENDENCIES {
+        let own = layer(name).unwrap_or(LAYERS.len());
+        for other in used.split_whitespace() {
+            assert!(layer(other).unwrap() <= own, "{name} uses {other}");
+        }
+    }
+}
+
+#[test]
+fn dependencies_point_one_way() {
+    let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
+    let output = Command::new(cargo)
+        .args([
+            "metadata",
+            "--format-version",
+            "1",
+            "--no-deps",
+            "--offline",
+        ])
+        .current_dir(root())
+        .output()
+        .unwrap();
+    let metadata: Value = serde_json::from_slice(&output.stdout).unwrap();
+    let packages = metadata["packages"].as_array().unwrap();
+    let mut met = BTreeSet::new();
+    for package in packages {
+        let name = package["name"].as_str().unwrap();
+        if TESTS.contains(&name) {
+            continue;
+        }
+        let name = name.trim_start_matches("kinfolio-");
+        let listed = DEPENDENCIES.iter().find(|(listed, _)| *listed == name);
+        let (_, allowed) = listed.unwrap_or_else(|| panic!("{name} is not in the list"));
+        met.insert(name);
+        for dependency in package["dependencies"].as_array().unwrap() {
+            let used = dependency["name"].as_str().unwrap();
+            let in_test = dependency["kind"] == "dev";
+            if let Some(ours) = used.strip_prefix("kinfolio-") {
+                assert!(
+                    in_test || allowed.split(' ').any(|one| one == ours),
+                    "{name} may not use {ours}"
+                );
+                assert!(
+                    !FEATURES.contains(&name) || !FEATURES.contains(&ours),
+                    "{name} uses the feature {ours}: declare what it needs in core/services.rs"
+                );
+            }
+            let shell = used == "tauri" || used.starts_with("tauri-");
+            assert!(!shell || name == "desktop", "{name} knows {used}");
+        }
+    }
+    assert_eq!(met.len(), DEPENDENCIES.len(), "a crate is gone: {met:?}");
+}
+
+/// Holding workers, the simulated clock and seeded random numbers are all behind that feature.
+#[test]
+fn the_programs_in_packages_lack_the_feature_for_tests() {
+    let features = |packages: &[&str]| {
+        let mut tree = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+        tree.args([
+            "tree",
+            "--offline",
+            "--edges",
+            "normal,build",
+            "--depth",
+            "0",
+        ]);
+        tree.args(["--invert", "kinfolio-environment", "--format", "{f}"]);
+        for package in packages {
+            tree.args(["--package", package]);
+        }
+        ran(tree.current_dir(root())).succeeded().stdout
+    };
+    assert_eq!(features(&["kinfolio-cli", "kinfolio-desktop"]).trim(), "");
+    assert_eq!(features(&["kinfolio-tests"]).trim(), "testing");
+}
+
+/// With another feature, `make test` would compile that dependency and all its users again after `make run`.
+#[test]
+fn tests_add_no_feature_to_a_dependency_of_the_programs() {
+    let dependencies = |selection: &str| -> BTreeSet<String> {
+        let mut tree = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+        tree.args(["tree", "--offline", "--prefix=none", "--format={p} {f}"]);
+        let listed = ran(tree.args(selection.split(' ')).current_dir(root())).succeeded();
+        let others = listed
+            .stdout
+            .lines()
+            .filter(|line| !line.starts_with("kinfolio-"));
+        others.map(|line| line.replace(" (*)", "")).collect()
+    };
+    let of_programs =
+        dependencies("--edges=normal,build --package=kinfolio-cli --package=kinfolio-desktop");
+    let of_tests = dependencies("--workspace --exclude=kinfolio-bench --exclude=kinfolio-fuzz");
+    assert!(of_programs.len() > 100, "{of_programs:?}");
+    let changed = &of_programs - &of_tests;
+    assert!(
+        changed.is_empty(),
+        "add the features that tests need to the workspace's Cargo.toml: {changed:#?}"
+    );
+}
