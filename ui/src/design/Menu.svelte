@@ -14,6 +14,7 @@
 </script>
 
 <script lang="ts">
+  import { autoUpdate, computePosition, flip, limitShift, offset, shift } from '@floating-ui/dom';
   import { tick, type Snippet } from 'svelte';
   import Icon from './Icon.svelte';
 
@@ -24,12 +25,13 @@
     /** The button's class. */
     look: 'button' | 'icon-button' | 'tool';
     disabled?: boolean;
-    /** Whether the menu opens above surrounding content, for a button in a scrolling area. */
-    above?: boolean;
     children: Snippet;
   }
 
-  const { testid, label, items, look, disabled = false, above = false, children }: Props = $props();
+  const { testid, label, items, look, disabled = false, children }: Props = $props();
+
+  /** The space between the menu and its button, and between the menu and the screen's edges. */
+  const GAP_PX = 6;
 
   let open = $state(false);
   let button: HTMLButtonElement;
@@ -38,24 +40,25 @@
   async function show() {
     open = !open;
     await tick();
-    if (above && menu) lift(menu);
-    // Scroll to the last entry of a long menu at the end of a page.
-    else menu?.scrollIntoView({ block: 'nearest' });
-    if (menu) keepOnScreen(menu);
     if (open) menu?.querySelector<HTMLElement>('[role=menuitem]')?.focus();
   }
 
-  /** Places the menu below the button, or above it if there is more space. */
-  function lift(sheet: HTMLElement) {
-    const { left, top, bottom } = button.getBoundingClientRect();
-    const fits = bottom + 6 + sheet.offsetHeight <= innerHeight;
-    sheet.style.insetInlineStart = `${left}px`;
-    sheet.style.top = `${fits ? bottom + 6 : Math.max(6, top - 6 - sheet.offsetHeight)}px`;
-  }
-
-  function keepOnScreen(sheet: HTMLElement) {
-    const { left, right } = sheet.getBoundingClientRect();
-    sheet.style.translate = `${Math.max(6 - left, Math.min(0, innerWidth - 6 - right))}px`;
+  /** Keeps the open menu below its button, or above it if it fits only there, also while the page scrolls. */
+  function followButton(sheet: HTMLElement) {
+    return autoUpdate(button, sheet, async () => {
+      const { x, y } = await computePosition(button, sheet, {
+        strategy: 'fixed',
+        placement: 'bottom-end',
+        middleware: [
+          offset(GAP_PX),
+          flip({ padding: GAP_PX }),
+          // A menu that fits on neither side, as on a phone held sideways, covers its button and stays whole.
+          shift({ padding: GAP_PX, crossAxis: true, limiter: limitShift() }),
+        ],
+      });
+      sheet.style.left = `${x}px`;
+      sheet.style.top = `${y}px`;
+    });
   }
 
   function close() {
@@ -94,10 +97,7 @@
   }
 </script>
 
-<svelte:window
-  onpointerdown={open ? onOutside : undefined}
-  onresize={open && above ? () => (open = false) : undefined}
-/>
+<svelte:window onpointerdown={open ? onOutside : undefined} />
 
 <div class="place">
   <button
@@ -117,7 +117,7 @@
     <div
       bind:this={menu}
       class="menu"
-      class:above
+      {@attach followButton}
       role="menu"
       tabindex="-1"
       onkeydown={onKey}
@@ -147,10 +147,11 @@
     position: relative;
   }
 
+  /* Fixed, so that a scrolling area around the button, such as the sidebar, does not cut it off. */
   .menu {
-    position: absolute;
-    top: calc(100% + 6px);
-    inset-inline-end: 0;
+    position: fixed;
+    top: 0;
+    left: 0;
     width: max-content;
     min-width: 210px;
     max-width: min(320px, 100vw - 12px);
@@ -162,11 +163,6 @@
     background: var(--paper-raised);
     box-shadow: var(--shadow-raised);
     z-index: 20;
-  }
-
-  .menu.above {
-    position: fixed;
-    inset-inline-end: auto;
   }
 
   .menu button {

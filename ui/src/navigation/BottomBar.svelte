@@ -59,7 +59,7 @@
       <span>{t(`page.${name}`)}</span>
     </a>
   {/each}
-  <Menu testid="more-pages" label={t('page.more')} look="tool" items={more} above>
+  <Menu testid="more-pages" label={t('page.more')} look="tool" items={more}>
     <Icon name="more" size={22} />
     <span>{t('page.more')}</span>
     {#if conflicts.count}<b data-testid="conflicts-badge">{texts.number(conflicts.count)}</b>{/if}

@@ -79,7 +79,6 @@
                 label={t('saved.menu', { name: one.name })}
                 items={itemsOf(one)}
                 look="icon-button"
-                above
               >
                 <Icon name="more" size={16} />
               </Menu>
@@ -98,7 +97,6 @@
         choose: () => open(one),
       }))}
       look="icon-button"
-      above
     >
       <Icon name="bookmark" />
     </Menu>

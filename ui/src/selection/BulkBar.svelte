@@ -153,7 +153,6 @@
         label={t('bulk.favorite')}
         look="tool"
         items={[...favorites, ...ratings]}
-        above={phone.current}
         disabled={busy}
       >
         <Icon name="heart" size={19} /><span>{t('bulk.favorite')}</span>

@@ -72,7 +72,6 @@
           testid="tidy-other"
           label={t('tidy.other')}
           look="icon-button"
-          above
           disabled={tidy.busy}
           items={[{ ...trash, choose: () => answerAll('trash') }]}><Icon name="more" /></Menu
         >

@@ -115,7 +115,7 @@
         >
         {@render tool('photo.trash', 'trash', t('bulk.purge'), 'viewer-purge')}
       {/if}
-      <Menu testid="viewer-more" label={t('page.more')} look="icon-button" items={more} above={phone.current}>
+      <Menu testid="viewer-more" label={t('page.more')} look="icon-button" items={more}>
         <Icon name="more" size={22} />
       </Menu>
     {/if}
