@@ -18,13 +18,13 @@ fn every_command_has_a_manual_page() {
     let pages = folder.path().join("man1");
     ran(kinfolio().args(["manual", "--to"]).arg(&pages)).succeeded();
     let help = ran(kinfolio().arg("--help")).succeeded().stdout;
-    let listed = help.split("Commands:\n").nth(1).unwrap().lines();
-    let listed = listed.take_while(|line| !line.is_empty());
+    let listed = help.lines().take_while(|line| *line != "Options:");
+    let listed = listed.filter(|line| line.starts_with("  "));
     let commands: Vec<_> = listed
         .filter_map(|line| line.split_whitespace().next())
         .collect();
     assert!(commands.len() > 25, "{commands:?}");
-    for command in commands.iter().filter(|command| **command != "help") {
+    for command in commands {
         assert!(
             pages.join(format!("kinfolio-{command}.1")).exists(),
             "{command}"

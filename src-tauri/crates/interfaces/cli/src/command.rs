@@ -14,6 +14,7 @@ pub(crate) mod edit;
 pub(crate) mod export;
 pub(crate) mod fields;
 mod held;
+mod help;
 pub(crate) mod history;
 pub(crate) mod household;
 pub(crate) mod import;
@@ -60,31 +61,84 @@ use crate::output::Output;
 use labels::{ALBUMS, CAMERAS, PEOPLE, TAGS};
 use usage::Usage;
 
+// The order is that of `kinfolio --help`. Each paragraph is one task, with its heading in `help.rs`. This is no doc
+// comment, because clap would print that.
 #[derive(Debug, Subcommand)]
 pub(crate) enum Command {
     /// Create a new household with this device as its first member
     Init(init::InitArgs),
     /// Run the headless node: HTTP API and web UI
     Serve(serve::ServeArgs),
+    /// Show this device, the chain and its members
+    Status,
+
+    /// Import files and folders, recursively
+    Import(import::ImportArgs),
+    /// Say whether a folder, card or archive can be deleted; ends with 0 only if all its files are safe
+    Check(check::CheckArgs),
+    /// List the phones that upload; allow them, or add or revoke one
+    Phones(phones::PhonesArgs),
+    /// List the folders whose photos are left in place; say where a missing one is now
+    InPlace(in_place::InPlaceArgs),
+
+    /// Search, with the same syntax as the app's search box
+    Search(search::SearchArgs),
+    /// Show a photo's details, or its edit history
+    Show(show::ShowArgs),
+    /// List the cameras that took photos
+    Cameras,
+    /// Show how many photos are analysed, or switch the recognition of faces, things or text on or off
+    Recognition(recognition::RecognitionArgs),
+
+    /// Change photos
+    Edit(edit::EditArgs),
+    /// List the household's albums, or add, rename, merge or remove one
+    Albums(labels::LabelsArgs),
+    /// List the household's tags, or add, rename, merge or remove one
+    Tags(labels::LabelsArgs),
+    /// List the people in photos, or add, rename, merge or remove one
+    People(labels::LabelsArgs),
+    /// List the household's custom fields, or define or remove one
+    Fields(fields::FieldsArgs),
+    /// List photos that look alike, or keep the best of some
+    Alike(alike::AlikeArgs),
+    /// List proposals for albums, dates, places, copies and clutter, or accept or dismiss them
+    Tidy(tidy::TidyArgs),
+    /// Undo this device's last change on every device; run it again to undo the change before that
+    Undo(undo::UndoArgs),
+    /// Permanently delete the originals of photos in the trash, on all devices and in the bucket
+    Purge(purge::PurgeArgs),
+
+    /// Export originals byte for byte, and edited photos as JPEG
+    Export(export::ExportArgs),
+    /// List the links to albums; add or revoke one
+    Links(links::LinksArgs),
+    /// List the changes that are not shared yet, or wait for a person; apply or discard them
+    Held(held::HeldArgs),
+
     /// Invite a device to join the household; needs a running node
     Invite(invite::InviteArgs),
     /// Join a household that has invited this device
     Join(join::JoinArgs),
+    /// List the household's devices, or remove one
+    Devices(devices::DevicesArgs),
+    /// Show or change the household's settings
+    Household(household::HouseholdArgs),
+    /// Show, pause or limit the copying of photos to and from this device
+    Transfers(transfers::TransfersArgs),
+
     /// Print the household's recovery key. With it and the bucket you can restore everything if all devices are lost.
     /// Keep it outside your home
     RecoveryKey(recovery_key::RecoveryKeyArgs),
+    /// Check the whole chain without writing anything, or test the backup
+    Verify(verify::VerifyArgs),
+    /// List the files that have gone bad in this device's folders; get the good ones back
+    Damaged(damaged::DamagedArgs),
     /// Restore everything in the household's bucket to this empty folder, as a new device
     Restore(restore::RestoreArgs),
     /// Switch links, tokens and phones on again after a restore
     ResumeAccess(resume_access::ResumeAccessArgs),
-    /// List the household's devices, or remove one
-    Devices(devices::DevicesArgs),
-    /// Show, pause or limit the copying of photos to and from this device
-    Transfers(transfers::TransfersArgs),
-    /// Show or change the household's settings
-    Household(household::HouseholdArgs),
-    /// List the household's tokens for programs, or add or revoke one
-    Tokens(tokens::TokensArgs),
+
     /// Set or remove the password with which people sign in to the web UI
     #[command(subcommand)]
     Password(access::PasswordCommand),
@@ -92,74 +146,32 @@ pub(crate) enum Command {
     SignInCode(access::SignInCodeArgs),
     /// Sign out all browsers that use this device
     SignOut(access::SignOutArgs),
-    /// List the addresses that are called when photos change, or add or remove one
-    Webhooks(webhooks::WebhooksArgs),
-    /// Import files and folders, recursively
-    Import(import::ImportArgs),
-    /// Say whether a folder, card or archive can be deleted; ends with 0 only if all its files are safe
-    Check(check::CheckArgs),
-    /// Search, with the same syntax as the app's search box
-    Search(search::SearchArgs),
-    /// Show a photo's details, or its edit history
-    Show(show::ShowArgs),
-    /// Export originals byte for byte, and edited photos as JPEG
-    Export(export::ExportArgs),
-    /// Change photos
-    Edit(edit::EditArgs),
-    /// List photos that look alike, or keep the best of some
-    Alike(alike::AlikeArgs),
-    /// List proposals for albums, dates, places, copies and clutter, or accept or dismiss them
-    Tidy(tidy::TidyArgs),
-    /// List the household's tags, or add, rename, merge or remove one
-    Tags(labels::LabelsArgs),
-    /// List the household's albums, or add, rename, merge or remove one
-    Albums(labels::LabelsArgs),
-    /// List the people in photos, or add, rename, merge or remove one
-    People(labels::LabelsArgs),
-    /// List the cameras that took photos
-    Cameras,
-    /// List the household's custom fields, or define or remove one
-    Fields(fields::FieldsArgs),
-    /// Show how many photos are analysed, or switch the recognition of faces, things or text on or off
-    Recognition(recognition::RecognitionArgs),
-    /// List the phones that upload; allow them, or add or revoke one
-    Phones(phones::PhonesArgs),
-    /// List the folders whose photos are left in place; say where a missing one is now
-    InPlace(in_place::InPlaceArgs),
-    /// List the links to albums; add or revoke one
-    Links(links::LinksArgs),
-    /// List the changes that are not shared yet, or wait for a person; apply or discard them
-    Held(held::HeldArgs),
-    /// List the files that have gone bad in this device's folders; get the good ones back
-    Damaged(damaged::DamagedArgs),
-    /// Undo this device's last change on every device; run it again to undo the change before that
-    Undo(undo::UndoArgs),
-    /// Permanently delete the originals of photos in the trash, on all devices and in the bucket
-    Purge(purge::PurgeArgs),
-    /// Show this device, the chain and its members
-    Status,
-    /// Check the whole chain without writing anything, or test the backup
-    Verify(verify::VerifyArgs),
+    /// List the household's tokens for programs, or add or revoke one
+    Tokens(tokens::TokensArgs),
+
     /// Try what depends on this computer in a temporary library, and save a report; ends with 1 if something fails
     Doctor(doctor::DoctorArgs),
     /// Rebuild the search index and the catalogue from the chain; stop the node first
     Reindex,
     /// Move the library to another disk; stop the node first
     Move(move_library::MoveArgs),
+    /// Print the script that completes these commands in a shell
+    Completions(manual::CompletionsArgs),
+    /// Write the manual pages of all commands into a folder
+    Manual(manual::ManualArgs),
+
+    /// List the addresses that are called when photos change, or add or remove one
+    Webhooks(webhooks::WebhooksArgs),
     /// List blocks of the chain
     Blocks(blocks::BlocksArgs),
     /// Read the chain for other programs
     #[command(subcommand)]
     Ledger(ledger::Ledger),
+    /// Write generated photos for demos, tests and load; needs no library
+    Sample(sample::SampleArgs),
     /// Run benchmarks
     #[command(subcommand)]
     Bench(bench::Bench),
-    /// Write generated photos for demos, tests and load; needs no library
-    Sample(sample::SampleArgs),
-    /// Print the script that completes these commands in a shell
-    Completions(manual::CompletionsArgs),
-    /// Write the manual pages of all commands into a folder
-    Manual(manual::ManualArgs),
 }
 
 pub(crate) async fn run(usage: Usage, output: &Output) -> Result<ExitCode> {

@@ -3,9 +3,9 @@
 use std::ffi::OsString;
 use std::path::PathBuf;
 
-use clap::Parser;
+use clap::{CommandFactory, FromArgMatches, Parser};
 
-use super::Command;
+use super::{Command, help};
 
 /// A household's photo library, kept in sync on all its devices.
 #[derive(Debug, Parser)]
@@ -32,7 +32,9 @@ pub(crate) struct Usage {
 impl Usage {
     /// Parses the command line, program name first.
     pub(crate) fn read(words: impl IntoIterator<Item = OsString>) -> Result<Self, clap::Error> {
-        Self::try_parse_from(shielded(words))
+        let mut program = help::grouped_by_task(Self::command());
+        let mut matches = program.try_get_matches_from_mut(shielded(words))?;
+        Self::from_arg_matches_mut(&mut matches).map_err(|error| error.format(&mut program))
     }
 }
 
@@ -65,13 +67,44 @@ fn shielded(words: impl IntoIterator<Item = OsString>) -> Vec<OsString> {
 
 #[cfg(test)]
 mod tests {
-    use clap::CommandFactory;
-
     use super::*;
 
     #[test]
     fn the_command_line_definition_is_valid() {
         Usage::command().debug_assert();
+    }
+
+    /// What the program answers instead of running a command.
+    fn answer(words: &[&str]) -> String {
+        let words = ["kinfolio"].iter().chain(words).map(OsString::from);
+        Usage::read(words).unwrap_err().to_string()
+    }
+
+    #[test]
+    fn the_help_lists_every_command_once_under_its_task_and_developers_come_last() {
+        let page = answer(&["--help"]);
+        let paragraphs = page.split("\n\n").filter_map(|text| text.split_once(":\n"));
+        let (headings, rows): (Vec<_>, Vec<_>) = paragraphs
+            .filter(|(heading, _)| *heading != "Options")
+            .unzip();
+        assert_eq!(headings, help::TASKS.map(|(heading, _)| heading));
+        assert_eq!(headings.last(), Some(&"For developers"));
+
+        let rows = rows.into_iter().flat_map(str::lines);
+        let listed = Vec::from_iter(rows.filter_map(|row| row.split_whitespace().next()));
+        let program = Usage::command();
+        let defined = Vec::from_iter(program.get_subcommands().map(clap::Command::get_name));
+        assert_eq!(listed, defined);
+    }
+
+    #[test]
+    fn every_way_to_ask_for_help_gives_the_same_page() {
+        for words in [&["-h"][..], &["help"]] {
+            assert_eq!(answer(words), answer(&["--help"]), "{words:?}");
+        }
+        let of_command = answer(&["help", "albums"]);
+        assert_eq!(of_command, answer(&["albums", "--help"]));
+        assert!(of_command.contains("\nCommands:\n"), "{of_command}");
     }
 
     #[test]
