@@ -198,8 +198,7 @@ impl Observed {
                 error = refusal_in_batch(body);
             }
             RequestKind::Delete => {
-                let leaves_marker = body.contains("<DeleteMarker>true</DeleteMarker>");
-                self.deletes_softly.store(leaves_marker, Relaxed);
+                self.deletes_softly.store(xml::leaves_marker(body), Relaxed);
             }
             RequestKind::Head | RequestKind::Read | RequestKind::Other => {}
         }
@@ -246,23 +245,17 @@ impl Observed {
 
     /// Updates `archived` from one page of a listing.
     fn record_storage_classes(&self, listing: &str) {
+        let objects = xml::storage_classes(listing);
         let mut archived = self.archived.lock();
-        // The names of the XML elements at S3 and at Azure.
-        for [object, name, class] in [
-            ["Contents", "Key", "StorageClass"],
-            ["Blob", "Name", "AccessTier"],
-        ] {
-            for object in xml::elements(listing, object) {
-                let key = xml::elements(object, name).next().unwrap_or_default();
-                // The stored name of an original has four components, as in `originals/aa/bb/<hash>`. What comes before
-                // them is the backup's prefix.
-                let prefix_end = key.rmatch_indices('/').nth(3);
-                let stored_name = prefix_end.map_or(key, |(slash, _)| &key[slash + 1..]);
-                if xml::elements(object, class).any(|class| ARCHIVE_CLASSES.contains(&class)) {
-                    archived.insert(stored_name.to_owned());
-                } else {
-                    archived.remove(stored_name);
-                }
+        for (key, class) in objects {
+            // The stored name of an original has four components, as in `originals/aa/bb/<hash>`. What comes before
+            // them is the backup's prefix.
+            let prefix_end = key.rmatch_indices('/').nth(3);
+            let stored_name = prefix_end.map_or(key.as_str(), |(slash, _)| &key[slash + 1..]);
+            if class.is_some_and(|class| ARCHIVE_CLASSES.contains(&class.as_str())) {
+                archived.insert(stored_name.to_owned());
+            } else {
+                archived.remove(stored_name);
             }
         }
     }

@@ -408,7 +408,8 @@ fn runs_as_page(headers: &HeaderMap) -> bool {
             .find(|entry| entry.starts_with(name))
     };
     let scripts = directive("script-src").or_else(|| directive("default-src"));
-    text("content-type").starts_with("text/html")
+    let kind = text("content-type").parse::<mime::Mime>();
+    kind.is_ok_and(|kind| kind.essence_str() == "text/html")
         && !text("content-disposition").starts_with("attachment")
         && directive("sandbox").is_none()
         && scripts.is_none_or(|allowed| allowed.contains("'unsafe-inline'"))

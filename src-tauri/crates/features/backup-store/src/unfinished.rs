@@ -49,13 +49,14 @@ impl BackupStore {
         };
         let failed = |error| self.error_writing(under, &error);
         let listing = uploads.list(under).await.map_err(failed)?;
-        for upload in xml::elements(&listing, "Upload") {
-            let key = xml::text(upload, "Key").and_then(|key| Path::parse(key).ok());
-            let (Some(key), Some(id)) = (key, xml::text(upload, "UploadId")) else {
+        for upload in xml::uploads(&listing) {
+            let key = upload.key.and_then(|key| Path::parse(key).ok());
+            let (Some(key), Some(id)) = (key, upload.upload_id) else {
                 continue;
             };
-            let started = xml::text(upload, "Initiated");
-            let started = started.and_then(|time| humantime::parse_rfc3339_weak(&time).ok());
+            let started = upload
+                .initiated
+                .and_then(|time| humantime::parse_rfc3339_weak(&time).ok());
             // The listing has keys of the whole bucket, which begin with the backup's prefix.
             let stored_name: Option<Path> =
                 key.prefix_match(&uploads.prefix).map(Iterator::collect);

@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::{fs, io};
 
+use configparser::ini::Ini;
 use object_store::ClientConfigKey;
 use object_store::aws::{AmazonS3Builder, AmazonS3ConfigKey as Key};
 
@@ -18,6 +19,9 @@ const CREDENTIALS_HELP: &str = "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY,
 
 /// The settings of one section of a file. Nested ones have names such as `s3.endpoint_url`.
 type Section = BTreeMap<String, String>;
+
+/// The sections of a file by their headings, such as `profile family`.
+type Sections = BTreeMap<String, Section>;
 
 /// Adds the settings to `builder`, and checks that they include credentials. As in the AWS CLI, variables override the
 /// profile.
@@ -112,12 +116,12 @@ fn with_profile(
 
 /// Merges the sections of a profile from the files `config` and `credentials`. `None` if neither has the profile.
 fn profile(variables: &Variables, name: &str) -> Result<Option<Section>, SetupError> {
-    let config = read(variables, "config")?;
-    let credentials = read(variables, "credentials")?;
+    let mut config = read(variables, "config")?;
+    let mut credentials = read(variables, "credentials")?;
     let found = [
-        section(&config, "default").filter(|_| name == "default"),
-        section(&config, &format!("profile {name}")),
-        section(&credentials, name),
+        config.remove("default").filter(|_| name == "default"),
+        config.remove(&heading(&format!("profile {name}"))),
+        credentials.remove(&heading(name)),
     ];
     let profile = found.into_iter().flatten().reduce(|mut all, more| {
         all.extend(more);
@@ -126,7 +130,8 @@ fn profile(variables: &Variables, name: &str) -> Result<Option<Section>, SetupEr
     Ok(profile.map(|mut profile| {
         // A profile can name a `[services …]` section, which holds its endpoints.
         let services = profile.get("services");
-        let services = services.and_then(|name| section(&config, &format!("services {name}")));
+        let services =
+            services.and_then(|name| config.remove(&heading(&format!("services {name}"))));
         profile.extend(services.unwrap_or_default());
         profile
     }))
@@ -147,52 +152,59 @@ fn file(variables: &Variables, name: &str) -> Option<PathBuf> {
     }
 }
 
-/// The text of the file `config` or `credentials`. A missing file counts as empty.
-fn read(variables: &Variables, name: &str) -> Result<String, SetupError> {
+/// Reads the file `config` or `credentials`. A missing file counts as empty.
+fn read(variables: &Variables, name: &str) -> Result<Sections, SetupError> {
     let Some(path) = file(variables, name) else {
-        return Ok(String::new());
+        return Ok(Sections::new());
     };
     match fs::read_to_string(&path) {
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(String::new()),
-        read => read.map_err(|error| {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(Sections::new()),
+        read => read.and_then(|text| sections(&text)).map_err(|error| {
             SetupError::Wrong(format!("{} cannot be read ({error})", path.display()))
         }),
     }
 }
 
-/// The section with this heading in an INI file.
-fn section(text: &str, heading: &str) -> Option<Section> {
-    let mut found: Option<Section> = None;
-    let mut is_inside = false;
-    // The last setting without a value, such as `s3 =`, and its indentation. Deeper lines are nested in it.
-    let mut parent: Option<(String, usize)> = None;
-    for line in text.trim_start_matches('\u{feff}').lines() {
-        let indentation = line.len() - line.trim_start().len();
-        let line = line.trim();
-        if let Some((name, _)) = line.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
-            let words = name.split_whitespace().map(|word| word.trim_matches('"'));
-            is_inside = words.eq(heading.split_whitespace());
-            parent = None;
-            if is_inside {
-                found.get_or_insert_default();
-            }
-        } else if let Some((name, value)) = line.split_once('=')
-            && is_inside
-            && !line.starts_with(['#', ';'])
-        {
-            let name = name.trim().to_ascii_lowercase();
-            let value = value.trim();
-            parent = parent.filter(|(_, parent_indentation)| indentation > *parent_indentation);
-            let name = match &parent {
-                Some((parent, _)) => format!("{parent}.{name}"),
-                None => name,
-            };
-            if value.is_empty() {
-                parent.get_or_insert((name, indentation));
+/// An error names the line and not its text, which could be a secret.
+fn sections(text: &str) -> io::Result<Sections> {
+    let parse = |text: &str| {
+        let mut ini = Ini::new_cs();
+        ini.set_default_section("");
+        ini.set_multiline(true);
+        // A secret can contain `#` and `;`.
+        ini.set_inline_comment_symbols(Some(&[]));
+        ini.read(text.to_owned()).map_err(io::Error::other)
+    };
+    let mut sections = Sections::new();
+    // Sorted, so that two spellings of one heading are always merged in the same order.
+    for (title, settings) in BTreeMap::from_iter(parse(text.trim_start_matches('\u{feff}'))?) {
+        let section = sections.entry(heading(&title)).or_default();
+        for (name, lines) in BTreeMap::from_iter(settings) {
+            let lines = lines.unwrap_or_default();
+            let (value, indented) = lines.split_once('\n').unwrap_or((&lines, ""));
+            // On Windows, the parser joins lines with `\r\n`.
+            let value = value.trim_end();
+            // Indented lines belong to a setting without a value, such as `s3 =`. Elsewhere they are ordinary settings.
+            let parent = if value.is_empty() {
+                format!("{name}.")
             } else {
-                found.get_or_insert_default().insert(name, value.to_owned());
+                String::new()
+            };
+            let indented = parse(indented)?.into_values().flatten();
+            let indented =
+                indented.filter_map(|(name, value)| Some((format!("{parent}{name}"), value?)));
+            for (name, value) in indented.chain([(name, value.to_owned())]) {
+                if !value.is_empty() {
+                    section.insert(name.to_ascii_lowercase(), value);
+                }
             }
         }
     }
-    found
+    Ok(sections)
+}
+
+/// One spelling for `profile  "family"` and `profile family`.
+fn heading(text: &str) -> String {
+    let words = text.split_whitespace().map(|word| word.trim_matches('"'));
+    Vec::from_iter(words).join(" ")
 }

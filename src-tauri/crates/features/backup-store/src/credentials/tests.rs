@@ -88,6 +88,49 @@ fn profiles_are_read_as_the_aws_cli_reads_them() {
 }
 
 #[test]
+fn profiles_keep_their_secrets_whatever_an_editor_has_done() {
+    let home = tempfile::tempdir().unwrap();
+    let file = home.path().join("config");
+    let read = |text: &str| {
+        fs::write(&file, text).unwrap();
+        let mut variables = variables("AWS_PROFILE=Family");
+        variables
+            .0
+            .insert("AWS_CONFIG_FILE".to_owned(), file.display().to_string());
+        let keys = [
+            S3::AccessKeyId,
+            S3::SecretAccessKey,
+            S3::Region,
+            S3::Endpoint,
+        ];
+        let got = aws(AmazonS3Builder::new(), &variables);
+        shown(got.map(|got| keys.map(|key| got.get_config_value(&key))))
+    };
+    let lines = [
+        "\u{feff}[profile \"Family\"] # ours",
+        "s3 =",
+        "\t; endpoint_url = https://old.example",
+        "\tendpoint_url = https://b2.example:443/#a",
+        "\tregion = nested",
+        "",
+        "aws_access_key_id = k",
+        "  region = r",
+        r#"aws_secret_access_key = "a=b #c ;d\n:e\"#,
+        "[profile family]",
+        "region = other",
+    ];
+    for line_break in ["\n", "\r\n"] {
+        let expect = r#"k "a=b #c ;d\n:e\ r https://b2.example:443/#a"#;
+        assert_eq!(read(&lines.join(line_break)), expect);
+    }
+    let broken = read("[profile Family]\n[hunter2");
+    assert!(
+        broken.contains("cannot be read (line 2") && !broken.contains("hunter2"),
+        "{broken}"
+    );
+}
+
+#[test]
 fn azure_cli_variables_work_and_do_not_override_a_complete_setup() {
     #[rustfmt::skip]
     let cases = [
