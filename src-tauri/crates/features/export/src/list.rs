@@ -11,6 +11,7 @@
 use std::collections::{BTreeMap, HashSet, VecDeque};
 use std::path::Path;
 
+use csv::{QuoteStyle, Terminator, WriterBuilder};
 use futures_util::{Stream, StreamExt, stream};
 use kinfolio_catalog::{FieldType, FileHash, Kind, PhotoFile, Precision, WallTime};
 use kinfolio_core::error::{LibraryError, Result};
@@ -279,15 +280,23 @@ impl Table {
     /// Joins cells to one CSV record, including its line break.
     fn record(&self, cells: Vec<Cell>) -> String {
         let (separator, decimal) = match self.separators {
-            Separators::Comma => (",", "."),
-            Separators::Semicolon => (";", ","),
+            Separators::Comma => (b',', "."),
+            Separators::Semicolon => (b';', ","),
         };
         let cells = cells.into_iter().map(|cell| match cell {
             Cell::Number(number) => number.replace('.', decimal),
-            Cell::Text(text) => quoted(&escape_for_spreadsheet(&text)),
+            Cell::Text(text) => escape_for_spreadsheet(&text),
         });
-        let cells: Vec<String> = cells.collect();
-        format!("{}\r\n", cells.join(separator))
+        // Every text gets quotes, because a spreadsheet may split at another separator than ours. Without them, the
+        // caption `a;=cmd|…` would end up as a formula in a cell of its own.
+        let mut writer = WriterBuilder::new()
+            .delimiter(separator)
+            .terminator(Terminator::CRLF)
+            .quote_style(QuoteStyle::NonNumeric)
+            .from_writer(Vec::new());
+        writer.write_record(cells).expect("memory takes any record");
+        let record = writer.into_inner().expect("memory takes any record");
+        String::from_utf8(record).expect("the cells are UTF-8")
     }
 }
 
@@ -337,24 +346,22 @@ fn escape_for_spreadsheet(text: &str) -> String {
     fitting.collect()
 }
 
-/// Puts a text in quotes if it has a character that any spreadsheet may treat as special.
-fn quoted(text: &str) -> String {
-    if text.contains(['"', ',', ';', '\n', '\t', '\'']) || text.trim() != text {
-        format!("\"{}\"", text.replace('"', "\"\""))
-    } else {
-        text.to_owned()
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
     fn cells_are_quoted_and_formulas_are_escaped() {
-        let check =
-            |text: &str, expect: &str| assert_eq!(quoted(&escape_for_spreadsheet(text)), expect);
-        check("plain", "plain");
+        let table = Table {
+            separators: Separators::Comma,
+            fields: BTreeMap::new(),
+        };
+        let check = |text: &str, expect: &str| {
+            let record = table.record(vec![Cell::Text(text.to_owned())]);
+            assert_eq!(record, format!("{expect}\r\n"));
+        };
+        check("plain", "\"plain\"");
+        check("a;=1\t=2", "\"a;=1\t=2\"");
         check("a, b; \"c\"", "\"a, b; \"\"c\"\"\"");
         check("two\r\nlines\rthree", "\"two\nlines\nthree\"");
         check("=1+1", "\"'=1+1\"");
@@ -383,8 +390,11 @@ mod tests {
             fields: BTreeMap::new(),
         };
         let cells = || vec![Cell::Number("-35.5".to_owned()), Cell::Text("a".to_owned())];
-        assert_eq!(table(Separators::Comma).record(cells()), "-35.5,a\r\n");
-        assert_eq!(table(Separators::Semicolon).record(cells()), "-35,5;a\r\n");
+        assert_eq!(table(Separators::Comma).record(cells()), "-35.5,\"a\"\r\n");
+        assert_eq!(
+            table(Separators::Semicolon).record(cells()),
+            "\"-35,5\";\"a\"\r\n"
+        );
         let check = |text: &str, expect: &str| assert_eq!(date(text.parse().unwrap()), expect);
         check("2019-07-12T10:20:30.250+02:00", "2019-07-12 10:20:30");
         check("1965", "1965");
