@@ -1,6 +1,9 @@
 //! The cookies that hold a browser's session, a phone's token, and the tickets of visitors and TVs.
 
-use axum::http::{HeaderMap, header};
+use axum::http::HeaderMap;
+use cookie::time::Duration;
+use cookie::{Cookie, CookieBuilder, SameSite};
+use kinfolio_http_server::cookies;
 use kinfolio_library::access::sessions;
 use kinfolio_library::links::LinkId;
 use kinfolio_library::{Library, phones};
@@ -11,7 +14,7 @@ const TICKET: &str = "kinfolio_visit";
 const TV_TICKET: &str = "kinfolio_tv";
 
 /// The longest time for which Chromium keeps a cookie. Each use of the app begins it again.
-const PHONE_SECONDS: u32 = 400 * 24 * 60 * 60;
+const PHONE_LIFETIME: Duration = Duration::days(400);
 
 /// Browsers send cookies to every port of a host, so the name tells libraries apart. With `__Host-`, no page without
 /// TLS can set it.
@@ -41,7 +44,10 @@ pub fn read_phone<'a>(library: &Library, headers: &'a HeaderMap) -> Option<&'a s
 /// The `Set-Cookie` value for that token.
 pub fn write_phone(library: &Library, token: &str) -> String {
     let name = phone_name(library);
-    format!("{name}={token}; HttpOnly; SameSite=Strict; Path=/; Max-Age={PHONE_SECONDS}; Secure")
+    strict(&name, token, "/")
+        .max_age(PHONE_LIFETIME)
+        .secure(true)
+        .to_string()
 }
 
 /// The ticket in a request. Browsers send only that of the link in the path.
@@ -51,8 +57,10 @@ pub fn read_ticket(headers: &HeaderMap) -> Option<&str> {
 
 /// The `Set-Cookie` value for a ticket.
 pub fn write_ticket(client: &Client, link: LinkId, ticket: &str) -> String {
-    let secure = if client.is_https { "; Secure" } else { "" };
-    format!("{TICKET}={ticket}; HttpOnly; SameSite=Strict; Path=/api/v1/visits/{link}/{secure}")
+    let path = format!("/api/v1/visits/{link}/");
+    strict(TICKET, ticket, &path)
+        .secure(client.is_https)
+        .to_string()
 }
 
 /// The ticket of a TV in a request.
@@ -62,26 +70,28 @@ pub fn read_tv(headers: &HeaderMap) -> Option<&str> {
 
 /// The `Set-Cookie` value for that ticket.
 pub fn write_tv(client: &Client, ticket: &str) -> String {
-    let secure = if client.is_https { "; Secure" } else { "" };
-    format!("{TV_TICKET}={ticket}; HttpOnly; SameSite=Strict; Path=/api/v1/tv{secure}")
+    strict(TV_TICKET, ticket, "/api/v1/tv")
+        .secure(client.is_https)
+        .to_string()
 }
 
 fn named<'a>(headers: &'a HeaderMap, wanted: &str) -> Option<&'a str> {
-    headers
-        .get_all(header::COOKIE)
-        .iter()
-        .filter_map(|value| value.to_str().ok())
-        .flat_map(|value| value.split(';'))
-        .filter_map(|pair| pair.trim().split_once('='))
-        .find(|(name, _)| *name == wanted)
-        .map(|(_, value)| value)
+    cookies::named(headers, wanted).next()
+}
+
+/// A cookie that scripts cannot read, and that a browser does not send with a request from another site.
+fn strict<'a>(name: &'a str, value: &'a str, path: &'a str) -> CookieBuilder<'a> {
+    Cookie::build((name, value))
+        .http_only(true)
+        .same_site(SameSite::Strict)
+        .path(path)
 }
 
 /// The `Set-Cookie` value for a session, or for deleting the cookie.
 pub fn write(library: &Library, client: &Client, session: Option<&str>) -> String {
     let seconds = session.map_or(0, |_| sessions::LIFETIME.as_secs());
-    let secure = if client.is_https { "; Secure" } else { "" };
-    let name = name(library, client);
-    let value = session.unwrap_or_default();
-    format!("{name}={value}; HttpOnly; SameSite=Strict; Path=/; Max-Age={seconds}{secure}")
+    strict(&name(library, client), session.unwrap_or_default(), "/")
+        .max_age(Duration::seconds(seconds.cast_signed()))
+        .secure(client.is_https)
+        .to_string()
 }

@@ -1,10 +1,11 @@
-//! Parses `Range` headers and answers them (RFC 9110, section 14). Does no I/O.
+//! Answers `Range` headers (RFC 9110, section 14). Does no I/O.
 
 use std::ops::Range;
 
 use axum::body::Body;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
+use http_range_header::parse_range_header;
 use kinfolio_api_types::Problem;
 
 /// The part of a body that a `Range` header requests.
@@ -20,28 +21,13 @@ pub(crate) enum Asked {
 
 /// Parses the value of a `Range` header for a body of `len` bytes.
 pub(crate) fn asked(header: Option<&str>, len: u64) -> Asked {
-    let Some(spec) = header.and_then(|value| value.trim().strip_prefix("bytes=")) else {
+    let ranges = header.and_then(|value| parse_range_header(value).ok());
+    let Some(range) = ranges.filter(|ranges| ranges.len() == 1) else {
         return Asked::Whole;
     };
-    let Some((first, last)) = spec.split_once('-') else {
-        return Asked::Whole;
-    };
-    let first = first.trim();
-    let last = last.trim();
-    let number = |text: &str| -> Option<u64> {
-        let digits = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-        digits.then(|| text.parse().unwrap_or(u64::MAX))
-    };
-    let range = match (number(first), number(last)) {
-        (Some(first), Some(last)) if first <= last => first..last.saturating_add(1).min(len),
-        (Some(first), None) if last.is_empty() => first..len,
-        (None, Some(suffix)) if first.is_empty() => len.saturating_sub(suffix)..len,
-        _ => return Asked::Whole,
-    };
-    if range.start >= range.end {
-        Asked::Unsatisfiable
-    } else {
-        Asked::Part(range)
+    match range.validate(len).as_deref() {
+        Ok([part]) => Asked::Part(*part.start()..part.end() + 1),
+        _ => Asked::Unsatisfiable,
     }
 }
 

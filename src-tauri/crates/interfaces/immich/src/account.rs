@@ -4,6 +4,9 @@ use axum::extract::{Path, State};
 use axum::http::{HeaderName, StatusCode, header};
 use axum::response::{AppendHeaders, IntoResponse};
 use axum::{Extension, Json};
+use bytesize::ByteSize;
+use cookie::time::Duration;
+use cookie::{Cookie, SameSite};
 use kinfolio_library::access::Scope;
 use kinfolio_library::phones::{self, Sender};
 use kinfolio_library::{Library, household};
@@ -16,8 +19,8 @@ use crate::{Refusal, ids};
 /// The version of the description that this follows. Clients choose their requests by it.
 const MAJOR: u8 = 3;
 
-/// 400 days, the longest that clients keep a cookie.
-const COOKIE_SECONDS: u32 = 400 * 24 * 3600;
+/// The longest that clients keep a cookie.
+const COOKIE_LIFETIME: Duration = Duration::days(400);
 
 pub(crate) async fn well_known(_: Guest) -> Json<Value> {
     Json(json!({ "api": { "endpoint": "/api" } }))
@@ -59,7 +62,7 @@ pub(crate) async fn server(
             user?;
             let (free, size) = phones::disk_space(library.core());
             let used = size.saturating_sub(free);
-            let text = |bytes: u64| format!("{} GiB", bytes >> 30);
+            let text = |bytes: u64| ByteSize(bytes).display().iec().to_string();
             json!({
                 "diskAvailable": text(free), "diskAvailableRaw": free, "diskSize": text(size), "diskSizeRaw": size,
                 "diskUse": text(used), "diskUseRaw": used, "diskUsagePercentage": 100.0 * used as f64 / size.max(1) as f64,
@@ -98,33 +101,36 @@ pub(crate) async fn login(
         "userId": user["id"], "userEmail": user["email"], "name": user["name"],
         "isAdmin": false, "isOnboarded": true, "profileImagePath": "", "shouldChangePassword": false,
     });
-    let cookies = cookies(&token, COOKIE_SECONDS, is_https);
+    let cookies = cookies(&token, COOKIE_LIFETIME, is_https);
     Ok((StatusCode::CREATED, cookies, Json(body)))
 }
 
 /// The cookies that Immich sets.
 fn cookies(
     token: &str,
-    seconds: u32,
+    lifetime: Duration,
     IsHttps(is_https): IsHttps,
 ) -> AppendHeaders<[(HeaderName, String); 3]> {
-    let secure = if is_https { "; Secure" } else { "" };
     let all = [
         (COOKIE, token),
         ("immich_auth_type", "password"),
         ("immich_is_authenticated", "true"),
     ];
-    AppendHeaders(all.map(|(name, value)| {
-        let line =
-            format!("{name}={value}; HttpOnly; SameSite=Lax; Path=/; Max-Age={seconds}{secure}");
-        (header::SET_COOKIE, line)
+    AppendHeaders(all.map(|name_and_value| {
+        let cookie = Cookie::build(name_and_value)
+            .http_only(true)
+            .same_site(SameSite::Lax)
+            .path("/")
+            .max_age(lifetime)
+            .secure(is_https);
+        (header::SET_COOKIE, cookie.to_string())
     }))
 }
 
 /// The app forgets its token. Only the household can revoke it.
 pub(crate) async fn logout(_: User, Extension(is_https): Extension<IsHttps>) -> impl IntoResponse {
     let body = json!({ "successful": true, "redirectUri": "/" });
-    (cookies("", 0, is_https), Json(body))
+    (cookies("", Duration::ZERO, is_https), Json(body))
 }
 
 pub(crate) async fn validate(_: User) -> Json<Value> {

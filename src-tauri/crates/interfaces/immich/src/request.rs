@@ -8,6 +8,7 @@ use axum::http::request::Parts;
 use axum::http::{HeaderMap, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use futures_util::future::BoxFuture;
+use kinfolio_http_server::cookies;
 use kinfolio_library::access::Scope;
 use kinfolio_library::phones::{self, PhoneError, Sender};
 use kinfolio_library::{Code, Library, LibraryError};
@@ -122,16 +123,10 @@ impl FromRequestParts<Library> for User {
 
 fn token(headers: &HeaderMap) -> Option<&str> {
     let text = |name: &str| headers.get(name)?.to_str().ok();
-    let cookie = || {
-        let lines = headers.get_all(header::COOKIE).iter();
-        lines
-            .flat_map(|line| line.to_str().unwrap_or_default().split(';'))
-            .find_map(|one| one.trim().strip_prefix(COOKIE)?.strip_prefix('='))
-    };
     let named = ["x-api-key", "x-immich-user-token", "x-immich-session-token"]
         .into_iter()
         .find_map(text);
     named
         .or_else(|| text(header::AUTHORIZATION.as_str())?.strip_prefix("Bearer "))
-        .or_else(cookie)
+        .or_else(|| cookies::named(headers, COOKIE).next())
 }

@@ -30,7 +30,9 @@ async fn swagger_file(name: Option<Path<String>>) -> Response {
         Some(Path(name)) if name != "/" => name,
         _ => "index.html".to_owned(),
     };
-    let kind = media_type(&name);
+    let kind = mime_guess::from_path(&name)
+        .first_raw()
+        .unwrap_or("text/plain");
     match spawn_blocking(move || read(&name)).await {
         Ok(Ok(bytes)) => ([(header::CONTENT_TYPE, kind)], bytes).into_response(),
         Ok(Err(ZipError::FileNotFound)) => StatusCode::NOT_FOUND.into_response(),
@@ -51,14 +53,4 @@ fn read(name: &str) -> ZipResult<Vec<u8>> {
     let mut bytes = Vec::new();
     archive.by_name(&path)?.read_to_end(&mut bytes)?;
     Ok(bytes)
-}
-
-fn media_type(name: &str) -> &'static str {
-    match name.rsplit('.').next() {
-        Some("html") => "text/html",
-        Some("css") => "text/css",
-        Some("js") => "text/javascript",
-        Some("png") => "image/png",
-        _ => "text/plain",
-    }
 }

@@ -6,6 +6,7 @@ pub mod api_docs;
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, Uri, header};
 use axum::response::{IntoResponse, Response};
 use kinfolio_api_types::Problem;
+use mime::Mime;
 use rust_embed::RustEmbed;
 
 /// The build output of the UI; empty if the UI was not built.
@@ -40,7 +41,7 @@ pub async fn serve(method: Method, uri: Uri, headers: HeaderMap) -> Response {
     let wants_page = headers
         .get(header::ACCEPT)
         .and_then(|value| value.to_str().ok())
-        .is_some_and(|accept| accept.contains("text/html"));
+        .is_some_and(|accept| accept.split(',').any(is_html));
     let names_file = path
         .rsplit('/')
         .next()
@@ -65,6 +66,11 @@ pub async fn serve(method: Method, uri: Uri, headers: HeaderMap) -> Response {
         .into_response(),
         None => unknown(&uri),
     }
+}
+
+fn is_html(kind: &str) -> bool {
+    let kind = kind.trim().parse::<Mime>();
+    kind.is_ok_and(|kind| kind.essence_str() == "text/html")
 }
 
 fn unknown(uri: &Uri) -> Response {

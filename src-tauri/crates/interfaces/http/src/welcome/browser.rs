@@ -9,17 +9,19 @@ use axum::http::{StatusCode, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
 use axum::routing::post;
+use cookie::{Cookie, SameSite};
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::access::SessionBody;
 use kinfolio_common::limits::SIGN_IN_BYTES_MAX;
 use kinfolio_http_access::client::Client;
 use kinfolio_http_access::{Caller, expect_own_origin};
 use kinfolio_http_api::extract;
+use kinfolio_http_server::cookies;
 use kinfolio_library::Token;
 
 use crate::TrustedProxy;
 
-const COOKIE: &str = "kinfolio-welcome=";
+const COOKIE: &str = "kinfolio-welcome";
 
 struct Guard {
     code: Token,
@@ -54,10 +56,11 @@ async fn sign_in(
             "this is not the access code: enter the one that `kinfolio serve` has printed",
         ));
     }
-    let cookie = format!(
-        "{COOKIE}{}; Path=/api; HttpOnly; SameSite=Strict",
-        guard.session.secret()
-    );
+    let cookie = Cookie::build((COOKIE, guard.session.secret()))
+        .path("/api")
+        .http_only(true)
+        .same_site(SameSite::Strict)
+        .to_string();
     Ok((StatusCode::NO_CONTENT, [(header::SET_COOKIE, cookie)]).into_response())
 }
 
@@ -72,13 +75,7 @@ async fn check(
         &guard.proxies,
     );
     expect_own_origin(&client, request.method(), request.headers())?;
-    let cookies = request.headers().get_all(header::COOKIE).iter();
-    let mut cookies = cookies.flat_map(|line| line.to_str().unwrap_or_default().split(';'));
-    let is_session = |cookie: &str| {
-        let value = cookie.trim().strip_prefix(COOKIE);
-        value.is_some_and(|value| guard.session.accepts(value))
-    };
-    if !cookies.any(is_session) {
+    if !cookies::named(request.headers(), COOKIE).any(|value| guard.session.accepts(value)) {
         return Err(Problem::unauthorized(
             "this folder has no library yet: sign in with the access code that `kinfolio serve` has printed",
         ));
