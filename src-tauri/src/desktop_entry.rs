@@ -59,7 +59,7 @@ impl Launch {
         let word = |path| {
             text(path).map(|path| match system {
                 System::Linux => quoted(path),
-                System::MacOs => path.replace('&', "&amp;").replace('<', "&lt;"),
+                System::MacOs => quick_xml::escape::minimal_escape(path).into_owned(),
                 // A single backslash would escape the quote.
                 System::Windows if path.ends_with('\\') => format!("\"{path}\\\""),
                 System::Windows => format!("\"{path}\""),

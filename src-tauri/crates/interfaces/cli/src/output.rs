@@ -3,6 +3,7 @@
 use std::cell::RefCell;
 use std::io::{self, Write};
 
+use bytesize::ByteSize;
 use indicatif::{HumanCount, ProgressBar, ProgressStyle};
 use kinfolio_environment::{stderr, stdin, stdout};
 use serde::Serialize;
@@ -168,20 +169,7 @@ pub(crate) fn grouped(number: u64) -> String {
 
 /// Bytes in a readable unit: `3.4 MB`.
 pub(crate) fn bytes(count: u64) -> String {
-    let mut size = count as f64;
-    let mut unit = "B";
-    for next in ["kB", "MB", "GB", "TB"] {
-        if size < 1000.0 {
-            break;
-        }
-        size /= 1000.0;
-        unit = next;
-    }
-    if unit == "B" {
-        format!("{count} B")
-    } else {
-        format!("{size:.1} {unit}")
-    }
+    ByteSize(count).display().si().to_string()
 }
 
 /// Escapes a text from outside, so that it cannot control the terminal.

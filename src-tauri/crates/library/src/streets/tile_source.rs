@@ -183,10 +183,9 @@ fn plain(html: &str) -> String {
     let first = parts.next().unwrap_or_default();
     let rest = parts.filter_map(|part| Some(part.split_once('>')?.1));
     let text = String::from_iter([first].into_iter().chain(rest));
-    let text = text
-        .replace("&copy;", "©")
-        .replace("&nbsp;", " ")
-        .replace("&amp;", "&");
+    // Word by word, because a bare `&`, as in `&copy; Smith & Sons`, is an error for the decoder.
+    let decoded = |word: &str| htmlescape::decode_html(word).unwrap_or_else(|_| word.to_owned());
+    let text = Vec::from_iter(text.split_whitespace().map(decoded)).join(" ");
     let words = Vec::from_iter(text.split_whitespace()).join(" ");
     words
         .chars()
