@@ -23,6 +23,8 @@ const CREATED: [(u8, u8); 2] = [(2, 55), (2, 60)];
 const DIGITISED: [(u8, u8); 2] = [(2, 62), (2, 63)];
 /// The data sets that are text.
 const TEXTS: RangeInclusive<(u8, u8)> = (2, 3)..=(2, 122);
+/// The most bytes that the standard allows in its various texts.
+const LENGTH_LIMITS: [usize; 5] = [32, 64, 128, 256, 2000];
 /// Maximum number of data sets that are read.
 const SETS_MAX: usize = 4096;
 
@@ -104,7 +106,16 @@ fn encoding(sets: &[((u8, u8), &[u8])]) -> &'static Encoding {
         return UTF_8;
     }
     let texts = sets.iter().filter(|(name, _)| TEXTS.contains(name));
-    text::guess(texts.map(|(_, text)| *text))
+    text::guess(texts.map(|(_, text)| whole_words(text)))
+}
+
+/// Programs cut a text at the limit of its data set, even within a letter. Half a letter at the end of a long Russian
+/// keyword would count against UTF-8, and garble the caption too.
+fn whole_words(text: &[u8]) -> &[u8] {
+    if !LENGTH_LIMITS.contains(&text.len()) {
+        return text;
+    }
+    &text[..text.iter().rposition(u8::is_ascii).unwrap_or(0)]
 }
 
 /// The number and content of each data set.
@@ -159,6 +170,15 @@ mod tests {
         check(&cut, &["Grü\u{fffd}"], None);
         check(&[set(TITLE, b"T"), set(CAPTION, b"C")], &[], Some("C"));
         check(&[set(CAPTION, b" \0")], &[], None);
+    }
+
+    #[test]
+    fn a_keyword_that_is_cut_at_its_limit_leaves_the_caption_readable() {
+        let keyword = "Бабушка с внуками собирает яблоки на даче";
+        assert!(!keyword.is_char_boundary(64));
+        let cut = set(KEYWORD, &keyword.as_bytes()[..64]);
+        let account = read(&[cut, set(CAPTION, "Лето".as_bytes())].concat());
+        assert_eq!(account.caption.as_deref(), Some("Лето"));
     }
 
     #[test]

@@ -24,8 +24,12 @@ pub fn decode(bytes: &[u8]) -> Cow<'_, str> {
 /// looks like `äà÷à`.
 pub(crate) fn guess<'a>(texts: impl IntoIterator<Item = &'a [u8]>) -> &'static Encoding {
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-    for text in texts {
-        detector.feed(text, false);
+    // The detector takes a millisecond for 10 kB, and the markup around the words tells it nothing.
+    let phrases = texts
+        .into_iter()
+        .flat_map(|text| text.split(|byte| b"\n\"<".contains(byte)));
+    for phrase in phrases.filter(|phrase| !phrase.is_ascii()) {
+        detector.feed(phrase, false);
         detector.feed(b"\n", false);
     }
     detector.guess(Some(WESTERN_DOMAIN), Utf8Detection::Allow)
