@@ -525,7 +525,7 @@ fn a_table_has_one_record_for_each_photo() {
         .run(["search", "", "--csv", "--decimal-comma", "--limit", "1"])
         .succeeded()
         .stdout;
-    assert!(one.contains(";-35,500000;-179,900000;"), "{one}");
+    assert!(one.contains(";\"-35,500000\";\"-179,900000\";"), "{one}");
     let wrong = home.run(["search", "what:x", "--csv"]).exited(2);
     assert!(wrong.stderr.contains("what"), "{}", wrong.stderr);
 }
