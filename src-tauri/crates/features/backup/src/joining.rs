@@ -8,6 +8,7 @@
 
 use std::collections::BTreeMap;
 
+use futures_util::future::BoxFuture;
 use kinfolio_backup_branches::joining::{
     Adopter, OtherBranches, OwnChain, StoredBranch, WaitReason, Waiting, news,
 };
@@ -61,11 +62,16 @@ impl Worker<Backup> for Joining {
 }
 
 /// Adopts the new work of other branches now. Returns false if a question to a person is open.
-pub(crate) async fn adopt_now(backup: &Backup, store: &BackupStore) -> Result<bool> {
-    let mut others = backup.state.other_branches.lock().await;
-    adopt_and_report(backup, store, &mut others, None).await?;
-    let status = backup.connection().status();
-    Ok(status.is_none_or(|status| status.late.is_empty()))
+pub(crate) fn adopt_now<'a>(
+    backup: &'a Backup,
+    store: &'a BackupStore,
+) -> BoxFuture<'a, Result<bool>> {
+    Box::pin(async move {
+        let mut others = backup.state.other_branches.lock().await;
+        adopt_and_report(backup, store, &mut others, None).await?;
+        let status = backup.connection().status();
+        Ok(status.is_none_or(|status| status.late.is_empty()))
+    })
 }
 
 /// Adopts the new work of other branches, and updates the status. The work of the device `accepted` does not wait.

@@ -25,6 +25,7 @@ mod tests;
 
 use std::time::Duration;
 
+use futures_util::future::BoxFuture;
 use kinfolio_backup_branches::segments::{SegmentError, exists, read};
 use kinfolio_backup_branches::{BranchRange, record_epochs, store_error};
 use kinfolio_backup_store::{BackupStore, BackupStoreError};
@@ -217,32 +218,34 @@ async fn open_and_store(backup: &Backup, progress: &mut LedgerProgress) -> Resul
 
 /// Stores the missing blocks, and returns once the backup holds the ledger up to `height`. The block at `height` must
 /// be decided on this device.
-pub(crate) async fn store_up_to(
-    backup: &Backup,
-    store: &BackupStore,
+pub(crate) fn store_up_to<'a>(
+    backup: &'a Backup,
+    store: &'a BackupStore,
     height: Height,
-) -> Result<()> {
-    // The caller may know of the block before the node has published it.
-    let mut tip = backup.node().watch();
-    let reached = tip.wait_for(|tip| tip.height >= height).await;
-    reached.map_err(|_| LibraryError::Closing)?;
-    let mut progress = backup.state.ledger_progress.lock().await;
-    let last = progress.switch_to(backup, store).len() - 1;
-    let holds = |progress: &LedgerProgress| {
-        let position = progress.position;
-        position.is_some_and(|position| position.range_index == last && position.next > height)
-            && progress.compared_tip.is_none_or(|tip| tip >= height)
-    };
-    if holds(&progress) {
-        return Ok(());
-    }
-    match store_missing(backup, store, &mut progress).await? {
-        Outcome::Done if !holds(&progress) => Err(store_error(BackupStoreError::Missing {
-            backup: store.local_name(),
-            object: format!("block {height}"),
-        })),
-        Outcome::Done | Outcome::Ahead | Outcome::Forked => Ok(()),
-    }
+) -> BoxFuture<'a, Result<()>> {
+    Box::pin(async move {
+        // The caller may know of the block before the node has published it.
+        let mut tip = backup.node().watch();
+        let reached = tip.wait_for(|tip| tip.height >= height).await;
+        reached.map_err(|_| LibraryError::Closing)?;
+        let mut progress = backup.state.ledger_progress.lock().await;
+        let last = progress.switch_to(backup, store).len() - 1;
+        let holds = |progress: &LedgerProgress| {
+            let position = progress.position;
+            position.is_some_and(|position| position.range_index == last && position.next > height)
+                && progress.compared_tip.is_none_or(|tip| tip >= height)
+        };
+        if holds(&progress) {
+            return Ok(());
+        }
+        match store_missing(backup, store, &mut progress).await? {
+            Outcome::Done if !holds(&progress) => Err(store_error(BackupStoreError::Missing {
+                backup: store.local_name(),
+                object: format!("block {height}"),
+            })),
+            Outcome::Done | Outcome::Ahead | Outcome::Forked => Ok(()),
+        }
+    })
 }
 
 /// The height after the last block that the backup holds on this device's branch. It may be above the local tip.

@@ -11,6 +11,7 @@ mod repair;
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::future::BoxFuture;
 use kinfolio_backup_branches::store_error;
 use kinfolio_backup_store::{BackupStore, BackupStoreError};
 use kinfolio_catalog::Cursor;
@@ -104,30 +105,32 @@ pub(crate) fn request(backup: &Backup, name: &str) {
 ///
 /// # Errors
 /// There is no backup, it cannot be read or repaired, or a restore would leave out this device's history.
-pub async fn run(backup: &Backup) -> Result<Rehearsed> {
-    if restore::is_read_only(backup) {
-        return Err(RestoreError::ReadOnly.into());
-    }
-    let mut store = open(backup).await?;
-    if !backup.may_record() {
-        return Err(RehearsalError::NoMember.into());
-    }
-    // A folder that gets its marker during the test would look like another disk.
-    if matches!(
-        ensure_marker(backup, &store).await?,
-        MarkerState::JustWritten
-    ) {
-        store = open(backup).await?;
-    }
-    let rehearsed = rehearse(backup, &store).await;
-    if store.is_in_place() {
-        return rehearsed;
-    }
-    // The disk was erased or pulled out during the test. Opening it again finds out which, and says what to do.
-    open(backup).await?;
-    Err(store_error(BackupStoreError::Replaced {
-        backup: store.local_name(),
-    }))
+pub fn run(backup: &Backup) -> BoxFuture<'_, Result<Rehearsed>> {
+    Box::pin(async move {
+        if restore::is_read_only(backup) {
+            return Err(RestoreError::ReadOnly.into());
+        }
+        let mut store = open(backup).await?;
+        if !backup.may_record() {
+            return Err(RehearsalError::NoMember.into());
+        }
+        // A folder that gets its marker during the test would look like another disk.
+        if matches!(
+            ensure_marker(backup, &store).await?,
+            MarkerState::JustWritten
+        ) {
+            store = open(backup).await?;
+        }
+        let rehearsed = rehearse(backup, &store).await;
+        if store.is_in_place() {
+            return rehearsed;
+        }
+        // The disk was erased or pulled out during the test. Opening it again finds out which, and says what to do.
+        open(backup).await?;
+        Err(store_error(BackupStoreError::Replaced {
+            backup: store.local_name(),
+        }))
+    })
 }
 
 async fn open(backup: &Backup) -> Result<Arc<BackupStore>> {

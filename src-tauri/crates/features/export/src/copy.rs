@@ -14,6 +14,7 @@ use std::fs;
 use std::path::Path;
 
 use bytes::Bytes;
+use futures_util::future::BoxFuture;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use kinfolio_catalog::{Kind, PhotoFile, TakenSource};
 use kinfolio_common::limits::FREE_BYTES_MIN;
@@ -70,29 +71,31 @@ pub use drawing::Drawn;
 ///
 /// # Errors
 /// The purpose does not allow the photo, its original is not available, or it cannot be drawn or converted.
-pub async fn make(
+pub fn make(
     exporter: &Exporter,
     mut photo: PhotoFile,
     purpose: Purpose,
-) -> Result<PhotoCopy> {
-    let keeps = purpose.keeps();
-    let id = photo.id;
-    // The error is that for an unknown photo, so that a visitor cannot tell that a hidden photo exists.
-    if photo.hidden && !keeps.hidden {
-        return Err(LibraryError::PhotoUnknown { id });
-    }
-    if photo.purged {
-        return Err(LibraryError::Purged { id });
-    }
-    kinfolio_core::reading::photo::expect_content(&exporter.view(), &photo)?;
-    photo.name = name(&photo, purpose);
-    if !leaves_as_is(&photo, keeps)? {
-        return cleaned(exporter, photo, purpose).await;
-    }
-    Ok(PhotoCopy {
-        photo,
-        content: Content::Original,
-        warning: None,
+) -> BoxFuture<'_, Result<PhotoCopy>> {
+    Box::pin(async move {
+        let keeps = purpose.keeps();
+        let id = photo.id;
+        // The error is that for an unknown photo, so that a visitor cannot tell that a hidden photo exists.
+        if photo.hidden && !keeps.hidden {
+            return Err(LibraryError::PhotoUnknown { id });
+        }
+        if photo.purged {
+            return Err(LibraryError::Purged { id });
+        }
+        kinfolio_core::reading::photo::expect_content(&exporter.view(), &photo)?;
+        photo.name = name(&photo, purpose);
+        if !leaves_as_is(&photo, keeps)? {
+            return cleaned(exporter, photo, purpose).await;
+        }
+        Ok(PhotoCopy {
+            photo,
+            content: Content::Original,
+            warning: None,
+        })
     })
 }
 

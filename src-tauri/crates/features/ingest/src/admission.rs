@@ -28,6 +28,7 @@ mod writing;
 use std::collections::{BTreeSet, HashSet};
 use std::sync::Arc;
 
+use futures_util::future::BoxFuture;
 use jiff::tz::TimeZone;
 use kinfolio_catalog::{FileHash, ImportId};
 use kinfolio_core::error::Result;
@@ -136,11 +137,13 @@ impl Admission {
     }
 
     /// Decides about a file and queues its edits. [`Admission::write_due`] or [`Admission::finish`] writes them.
-    pub(crate) async fn admit(&mut self, file: Candidate) -> Result<Verdict> {
-        match file {
-            Candidate::Known(known) => self.admit_duplicate(*known).await,
-            Candidate::New(prepared) => self.admit_new(*prepared).await,
-        }
+    pub(crate) fn admit(&mut self, file: Candidate) -> BoxFuture<'_, Result<Verdict>> {
+        Box::pin(async move {
+            match file {
+                Candidate::Known(known) => self.admit_duplicate(*known).await,
+                Candidate::New(prepared) => self.admit_new(*prepared).await,
+            }
+        })
     }
 
     /// Adds the custom fields of a file that the household has not defined to the receipt.

@@ -13,6 +13,7 @@
 use std::io;
 
 use bytes::Bytes;
+use futures_util::future::BoxFuture;
 use futures_util::stream::BoxStream;
 use futures_util::{Stream, StreamExt, TryStreamExt};
 use kinfolio_catalog::{FileHash, PhotoFile};
@@ -60,49 +61,53 @@ pub(crate) async fn replace(replication: &Replication, photo: &PhotoFile) -> Res
 }
 
 /// Downloads and stores a claimed original. Tries the sources until one has sent the right bytes or none is left.
-async fn download_claimed(claim: &Claim, photo: &PhotoFile) -> Result<()> {
-    let replication = &claim.replication;
-    let mut sources = sources(replication, photo);
-    let mut damaged = None;
-    loop {
-        // At least the last byte is requested, even if an earlier attempt has left all bytes.
-        let offset = replication
-            .stores()
-            .originals
-            .partial_len(&photo.id)
-            .min(photo.size.saturating_sub(1));
-        let mut incoming = Incoming::new(
-            replication,
-            photo,
-            sources.clone(),
-            offset,
-            claim.background.clone(),
-        );
-        match (incoming.connect().await, damaged.take()) {
-            (Ok(()), _) => {}
-            // No other source has the original, so report the damaged copy from the previous attempt.
-            (Err(_), Some(error)) => return Err(error),
-            (Err(error), None) => return Err(explain_missing(replication, photo.id, error).await),
-        }
-        let senders = incoming.senders();
-        match store(replication, photo.id, offset, incoming.pieces()).await {
-            // The bytes of an earlier attempt may have been the wrong ones. They are deleted now, so start again
-            // without blaming the source.
-            Err(LibraryError::Original(OriginalError::Mismatch { .. })) if offset > 0 => {}
-            // One of the sources holds other bytes under this id.
-            Err(LibraryError::Original(OriginalError::Mismatch { .. })) => {
-                let senders = senders.all();
-                tracing::warn!(id = %photo.id, givers = ?senders, "a downloaded original does not match its id");
-                request_check(replication, photo.id, &senders);
-                sources.retain(|source| !senders.contains(source));
-                damaged = Some(LibraryError::NotFetched {
-                    id: photo.id,
-                    reason: "the downloaded copy is damaged".to_owned(),
-                });
+fn download_claimed<'a>(claim: &'a Claim, photo: &'a PhotoFile) -> BoxFuture<'a, Result<()>> {
+    Box::pin(async move {
+        let replication = &claim.replication;
+        let mut sources = sources(replication, photo);
+        let mut damaged = None;
+        loop {
+            // At least the last byte is requested, even if an earlier attempt has left all bytes.
+            let offset = replication
+                .stores()
+                .originals
+                .partial_len(&photo.id)
+                .min(photo.size.saturating_sub(1));
+            let mut incoming = Incoming::new(
+                replication,
+                photo,
+                sources.clone(),
+                offset,
+                claim.background.clone(),
+            );
+            match (incoming.connect().await, damaged.take()) {
+                (Ok(()), _) => {}
+                // No other source has the original, so report the damaged copy from the previous attempt.
+                (Err(_), Some(error)) => return Err(error),
+                (Err(error), None) => {
+                    return Err(explain_missing(replication, photo.id, error).await);
+                }
             }
-            stored => return stored,
+            let senders = incoming.senders();
+            match store(replication, photo.id, offset, incoming.pieces()).await {
+                // The bytes of an earlier attempt may have been the wrong ones. They are deleted now, so start again
+                // without blaming the source.
+                Err(LibraryError::Original(OriginalError::Mismatch { .. })) if offset > 0 => {}
+                // One of the sources holds other bytes under this id.
+                Err(LibraryError::Original(OriginalError::Mismatch { .. })) => {
+                    let senders = senders.all();
+                    tracing::warn!(id = %photo.id, givers = ?senders, "a downloaded original does not match its id");
+                    request_check(replication, photo.id, &senders);
+                    sources.retain(|source| !senders.contains(source));
+                    damaged = Some(LibraryError::NotFetched {
+                        id: photo.id,
+                        reason: "the downloaded copy is damaged".to_owned(),
+                    });
+                }
+                stored => return stored,
+            }
         }
-    }
+    })
 }
 
 /// Asks the sources of a damaged original to check their copies.

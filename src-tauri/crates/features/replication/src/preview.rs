@@ -2,6 +2,7 @@
 //! original, from another device, or from the backup. `reading.rs` downloads the original if all of these fail.
 
 use bytes::Bytes;
+use futures_util::future::BoxFuture;
 use kinfolio_catalog::FileHash;
 use kinfolio_core::error::{LibraryError, Result, preview_error};
 use kinfolio_core::household::peers::{FileKind, others, read_whole, within_reach};
@@ -29,33 +30,35 @@ enum Fetched {
 /// [`LibraryError::PhotoUnknown`]; [`LibraryError::NoPreview`] for files that cannot be displayed;
 /// [`LibraryError::OriginalMissing`] if no reachable device sends one and the original is not here; or it cannot be
 /// stored.
-pub(crate) async fn fetch(
+pub(crate) fn fetch(
     replication: &Replication,
     id: FileHash,
     size: PreviewSize,
     added_by: Option<DeviceId>,
     priority: Priority,
-) -> Result<Bytes> {
-    let local = load_or_draw(replication, id, size).await;
-    let Err(LibraryError::OriginalMissing { .. }) = local else {
-        return local;
-    };
-    if replication.stores().originals.can_read(&id) {
-        // The original is here but was reported as missing for drawing, so it is damaged.
-        replication.copies().suspects.here(id);
-    }
-    match fetch_from_devices(replication, id, size, added_by, priority).await? {
-        Fetched::Here(jpeg) => Ok(jpeg),
-        // The backup has the previews of photos that were stored while they were pending.
-        _ if replication.backup.fetch_previews(id).await? => {
-            load_or_draw(replication, id, size).await
+) -> BoxFuture<'_, Result<Bytes>> {
+    Box::pin(async move {
+        let local = load_or_draw(replication, id, size).await;
+        let Err(LibraryError::OriginalMissing { .. }) = local else {
+            return local;
+        };
+        if replication.stores().originals.can_read(&id) {
+            // The original is here but was reported as missing for drawing, so it is damaged.
+            replication.copies().suspects.here(id);
         }
-        Fetched::NotThere => Err(LibraryError::NoPreview {
-            id,
-            reason: "no device has one".to_owned(),
-        }),
-        Fetched::Failed => local,
-    }
+        match fetch_from_devices(replication, id, size, added_by, priority).await? {
+            Fetched::Here(jpeg) => Ok(jpeg),
+            // The backup has the previews of photos that were stored while they were pending.
+            _ if replication.backup.fetch_previews(id).await? => {
+                load_or_draw(replication, id, size).await
+            }
+            Fetched::NotThere => Err(LibraryError::NoPreview {
+                id,
+                reason: "no device has one".to_owned(),
+            }),
+            Fetched::Failed => local,
+        }
+    })
 }
 
 /// Like [`fetch`] with background priority, but it asks other devices even if the original is here. The original often

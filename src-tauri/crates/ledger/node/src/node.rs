@@ -9,6 +9,7 @@ use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, OnceLock};
 
 use bytes::Bytes;
+use futures_util::future::BoxFuture;
 use kinfolio_chain::edit::PAYLOAD_BYTES_MAX;
 use kinfolio_chain::proof::{ConsistencyProof, InclusionProof};
 use kinfolio_chain::store::StoreError;
@@ -188,26 +189,28 @@ impl Node {
     /// # Errors
     /// If the batch is empty or too large (a payload at most 1 MiB, all at most 4 MiB), or the ledger cannot be
     /// written. The edits were then not acknowledged.
-    pub async fn submit(&self, payloads: Vec<Bytes>) -> Result<Receipt, SubmitError> {
-        let bytes = payloads.iter().map(Bytes::len).sum();
-        let edits = payloads.len();
-        let fits = (1..=SUBMITTED_EDITS_MAX).contains(&edits)
-            && bytes <= BATCH_BYTES_MAX
-            && payloads
-                .iter()
-                .all(|payload| payload.len() <= PAYLOAD_BYTES_MAX);
-        if !fits {
-            let edits_max = SUBMITTED_EDITS_MAX;
-            let bytes_max = BATCH_BYTES_MAX;
-            return Err(SubmitError::Size {
-                edits,
-                bytes,
-                edits_max,
-                bytes_max,
-            });
-        }
-        self.ask_to_write(|reply| Request::Submit { payloads, reply })
-            .await
+    pub fn submit(&self, payloads: Vec<Bytes>) -> BoxFuture<'_, Result<Receipt, SubmitError>> {
+        Box::pin(async move {
+            let bytes = payloads.iter().map(Bytes::len).sum();
+            let edits = payloads.len();
+            let fits = (1..=SUBMITTED_EDITS_MAX).contains(&edits)
+                && bytes <= BATCH_BYTES_MAX
+                && payloads
+                    .iter()
+                    .all(|payload| payload.len() <= PAYLOAD_BYTES_MAX);
+            if !fits {
+                let edits_max = SUBMITTED_EDITS_MAX;
+                let bytes_max = BATCH_BYTES_MAX;
+                return Err(SubmitError::Size {
+                    edits,
+                    bytes,
+                    edits_max,
+                    bytes_max,
+                });
+            }
+            self.ask_to_write(|reply| Request::Submit { payloads, reply })
+                .await
+        })
     }
 
     /// Waits until this chain has every edit that was acknowledged on any device before this call. Returns the height

@@ -9,6 +9,7 @@ use std::sync::Arc;
 use std::task::{Context, Poll};
 use std::time::Duration;
 
+use futures_util::future::BoxFuture;
 use futures_util::stream::FuturesUnordered;
 use futures_util::{FutureExt, StreamExt};
 use hyper::body::Incoming;
@@ -109,15 +110,17 @@ pub(crate) async fn dial(addr: SocketAddr, tls: ClientConfig) -> Result<Caller, 
 ///
 /// # Errors
 /// The error of each address, in the order in which they failed.
-pub(crate) async fn dial_any(
-    addrs: &[Address],
-    tls: &ClientConfig,
+pub(crate) fn dial_any<'a>(
+    addrs: &'a [Address],
+    tls: &'a ClientConfig,
     window: Window,
-) -> Result<(Address, SocketAddr, Caller), Vec<DialError>> {
-    let attempts = addrs.iter().map(|address| dial_address(address, tls));
-    let (address, addr, stream) = first_to_succeed(attempts.collect()).await?;
-    let caller = caller(stream, addr, window).await;
-    Ok((address, addr, caller.map_err(|error| vec![error])?))
+) -> BoxFuture<'a, Result<(Address, SocketAddr, Caller), Vec<DialError>>> {
+    Box::pin(async move {
+        let attempts = addrs.iter().map(|address| dial_address(address, tls));
+        let (address, addr, stream) = first_to_succeed(attempts.collect()).await?;
+        let caller = caller(stream, addr, window).await;
+        Ok((address, addr, caller.map_err(|error| vec![error])?))
+    })
 }
 
 async fn dial_address(
@@ -175,55 +178,59 @@ pub(crate) async fn first_to_succeed<T>(
 }
 
 /// Makes a TLS connection.
-pub(crate) async fn connect(
+pub(crate) fn connect(
     addr: SocketAddr,
     tls: ClientConfig,
-) -> Result<TlsStream<TcpStream>, DialError> {
-    let unreachable = |source| DialError::Unreachable { addr, source };
-    let connecting = tokio::time::timeout(CONNECT_TIME_MAX, TcpStream::connect(addr));
-    let connected = connecting.await.map_err(|_| DialError::Slow { addr })?;
-    let stream = connected.map_err(unreachable)?;
-    stream.set_nodelay().map_err(unreachable)?;
-    let name = ServerName::IpAddress(addr.ip().into());
-    let handshake = TlsConnector::from(Arc::new(tls)).connect(name, stream);
-    match tokio::time::timeout(HANDSHAKE_TIME_MAX, handshake).await {
-        Ok(Ok(stream)) => Ok(stream.into()),
-        Ok(Err(source)) => Err(DialError::Handshake { addr, source }),
-        Err(_) => Err(DialError::Slow { addr }),
-    }
+) -> BoxFuture<'static, Result<TlsStream<TcpStream>, DialError>> {
+    Box::pin(async move {
+        let unreachable = |source| DialError::Unreachable { addr, source };
+        let connecting = tokio::time::timeout(CONNECT_TIME_MAX, TcpStream::connect(addr));
+        let connected = connecting.await.map_err(|_| DialError::Slow { addr })?;
+        let stream = connected.map_err(unreachable)?;
+        stream.set_nodelay().map_err(unreachable)?;
+        let name = ServerName::IpAddress(addr.ip().into());
+        let handshake = TlsConnector::from(Arc::new(tls)).connect(name, stream);
+        match tokio::time::timeout(HANDSHAKE_TIME_MAX, handshake).await {
+            Ok(Ok(stream)) => Ok(stream.into()),
+            Ok(Err(source)) => Err(DialError::Handshake { addr, source }),
+            Err(_) => Err(DialError::Slow { addr }),
+        }
+    })
 }
 
 /// Becomes the client of a connection, whichever side has dialled.
-pub(crate) async fn caller(
+pub(crate) fn caller(
     stream: TlsStream<TcpStream>,
     addr: SocketAddr,
     window: Window,
-) -> Result<Caller, DialError> {
-    let (calls, connection) = hyper::client::conn::http2::Builder::new(TokioExecutor::new())
-        .timer(TokioTimer::new())
-        .initial_stream_window_size(STREAM_WINDOW_BYTES)
-        .initial_connection_window_size(if window == Window::Small {
-            SMALL_WINDOW_BYTES
-        } else {
-            CONNECTION_WINDOW_BYTES
-        })
-        .max_frame_size(HTTP2_FRAME_BYTES_MAX)
-        .max_send_buf_size(SEND_BUFFER_BYTES_MAX)
-        .max_header_list_size(HEADERS_BYTES_MAX)
-        .keep_alive_interval(KEEP_ALIVE_INTERVAL)
-        .keep_alive_timeout(KEEP_ALIVE_TIMEOUT)
-        .keep_alive_while_idle(true)
-        .adaptive_window(window == Window::Adaptive)
-        .handshake(TokioIo::new(SilenceTimeout::new(stream)))
-        .await
-        .map_err(|source| DialError::Http { addr, source })?;
-    // Ends when the caller and its streams are gone, or the peer is.
-    tokio::spawn(async move {
-        if let Err(error) = connection.await {
-            tracing::debug!(%addr, %error, "a connection broke");
-        }
-    });
-    Ok(Caller(calls))
+) -> BoxFuture<'static, Result<Caller, DialError>> {
+    Box::pin(async move {
+        let (calls, connection) = hyper::client::conn::http2::Builder::new(TokioExecutor::new())
+            .timer(TokioTimer::new())
+            .initial_stream_window_size(STREAM_WINDOW_BYTES)
+            .initial_connection_window_size(if window == Window::Small {
+                SMALL_WINDOW_BYTES
+            } else {
+                CONNECTION_WINDOW_BYTES
+            })
+            .max_frame_size(HTTP2_FRAME_BYTES_MAX)
+            .max_send_buf_size(SEND_BUFFER_BYTES_MAX)
+            .max_header_list_size(HEADERS_BYTES_MAX)
+            .keep_alive_interval(KEEP_ALIVE_INTERVAL)
+            .keep_alive_timeout(KEEP_ALIVE_TIMEOUT)
+            .keep_alive_while_idle(true)
+            .adaptive_window(window == Window::Adaptive)
+            .handshake(TokioIo::new(SilenceTimeout::new(stream)))
+            .await
+            .map_err(|source| DialError::Http { addr, source })?;
+        // Ends when the caller and its streams are gone, or the peer is.
+        tokio::spawn(async move {
+            if let Err(error) = connection.await {
+                tracing::debug!(%addr, %error, "a connection broke");
+            }
+        });
+        Ok(Caller(calls))
+    })
 }
 
 /// Makes calls on one connection, and never on another.

@@ -13,6 +13,7 @@
 
 use std::path::Path;
 
+use futures_util::future::BoxFuture;
 use kinfolio_backup_branches::as_store_error;
 use kinfolio_backup_store::{Address, BackupStore, BackupStoreError};
 use kinfolio_common::files;
@@ -152,21 +153,23 @@ impl BackupConnection {
     }
 
     /// Opens the backup at `url`. A folder must hold this household's backup, or be free for a new backup.
-    async fn open_recognised(&self, url: &str) -> Result<Opened> {
-        let (store, mismatch) = self.open_with_keys(url).await?;
-        let is_claimed = self.local.get().claimed.contains(&store.to_string());
-        if store.is_folder() {
-            let setting = self.chosen_address().map(|address| Setting {
-                address,
-                is_new: self.local.get().folder.is_none(),
-            });
-            let store = self
-                .household
-                .recognise(store, is_claimed, setting.as_ref());
-            Ok((store.await?, mismatch))
-        } else {
-            Ok((store, mismatch))
-        }
+    fn open_recognised<'a>(&'a self, url: &'a str) -> BoxFuture<'a, Result<Opened>> {
+        Box::pin(async move {
+            let (store, mismatch) = self.open_with_keys(url).await?;
+            let is_claimed = self.local.get().claimed.contains(&store.to_string());
+            if store.is_folder() {
+                let setting = self.chosen_address().map(|address| Setting {
+                    address,
+                    is_new: self.local.get().folder.is_none(),
+                });
+                let store = self
+                    .household
+                    .recognise(store, is_claimed, setting.as_ref());
+                Ok((store.await?, mismatch))
+            } else {
+                Ok((store, mismatch))
+            }
+        })
     }
 
     /// Saves where the backup was found. If the folder has a marker, its address is added to `claimed`, so that an

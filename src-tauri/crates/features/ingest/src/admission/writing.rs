@@ -14,6 +14,7 @@
 //! import spares the photo.
 
 use bytes::Bytes;
+use futures_util::future::BoxFuture;
 use kinfolio_catalog::FileHash;
 use kinfolio_core::error::Result;
 use kinfolio_core::writing::publishing::share_photos;
@@ -77,40 +78,42 @@ impl Admission {
     ///
     /// `note` is an edit about the files, such as which phone has sent them. It is written with their records, or last
     /// if there are none.
-    pub(crate) async fn finish(&mut self, mut note: Option<Bytes>) -> Result<()> {
-        if let Some(note) = note.take_if(|_| !self.batch.ids().is_empty()) {
-            self.batch.attach(note, Instant::now());
-        }
-        crate::damaged_files::save(&self.ingest).await;
-        self.write_sources().await?;
-        self.write_merged().await?;
-        let added = self.written.added.clone();
-        for (id, change) in self
-            .ingest
-            .read(move |view| missing_labels(view, &added))
-            .await?
-        {
-            self.details.merger.note(id, String::new(), change, &[]);
-        }
-        self.write_merged().await?;
-        // A duplicate can be admitted before the first copy of its bytes has a record, so the folders come last.
-        let folders = std::mem::take(&mut self.details.folders);
-        let edits = self.ingest.read(move |view| folders.edits(view)).await?;
-        for edits in split_into_groups(edits) {
-            self.send(edits).await?;
-        }
-        std::mem::take(&mut self.details.arrangements)
-            .write(&self.ingest)
-            .await?;
-        if self.policy.shares {
-            let mut files = std::mem::take(&mut self.details.to_share);
-            files.extend(&self.written.added);
-            share_photos(&self.ingest, self.policy.albums.clone(), files).await?;
-        }
-        if let Some(note) = note {
-            self.send(vec![note]).await?;
-        }
-        Ok(())
+    pub(crate) fn finish(&mut self, mut note: Option<Bytes>) -> BoxFuture<'_, Result<()>> {
+        Box::pin(async move {
+            if let Some(note) = note.take_if(|_| !self.batch.ids().is_empty()) {
+                self.batch.attach(note, Instant::now());
+            }
+            crate::damaged_files::save(&self.ingest).await;
+            self.write_sources().await?;
+            self.write_merged().await?;
+            let added = self.written.added.clone();
+            for (id, change) in self
+                .ingest
+                .read(move |view| missing_labels(view, &added))
+                .await?
+            {
+                self.details.merger.note(id, String::new(), change, &[]);
+            }
+            self.write_merged().await?;
+            // A duplicate can be admitted before the first copy of its bytes has a record, so the folders come last.
+            let folders = std::mem::take(&mut self.details.folders);
+            let edits = self.ingest.read(move |view| folders.edits(view)).await?;
+            for edits in split_into_groups(edits) {
+                self.send(edits).await?;
+            }
+            std::mem::take(&mut self.details.arrangements)
+                .write(&self.ingest)
+                .await?;
+            if self.policy.shares {
+                let mut files = std::mem::take(&mut self.details.to_share);
+                files.extend(&self.written.added);
+                share_photos(&self.ingest, self.policy.albums.clone(), files).await?;
+            }
+            if let Some(note) = note {
+                self.send(vec![note]).await?;
+            }
+            Ok(())
+        })
     }
 
     /// Sends the batch and releases its claims. Afterwards the catalogue shows the new photos.
@@ -133,7 +136,7 @@ impl Admission {
             return Ok(());
         }
         self.write_records().await?;
-        debug_assert!(
+        assert!(
             self.batch.payloads().is_empty(),
             "a path must not be saved before the edits about its file"
         );

@@ -9,6 +9,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 
+use futures_util::future::BoxFuture;
 use futures_util::stream::BoxStream;
 use futures_util::{FutureExt, StreamExt};
 use kinfolio_chain::DeviceId;
@@ -122,32 +123,37 @@ impl FileConnections {
     ///
     /// # Errors
     /// [`FetchError`]. Reading the pieces may still fail.
-    pub async fn fetch(
+    pub fn fetch(
         &self,
         from: DeviceId,
         file: FileRef,
         offset: u64,
         priority: Priority,
-    ) -> Result<OpenedFile, FetchError> {
-        let _waiting = self.traffic.begin_waiting(priority);
-        let fetch = |client: FileClient| async move { client.fetch(file, offset).await };
-        let (OpenedFile { size, pieces }, connection) = self.call(from, priority, fetch).await?;
-        let pieces = self.traffic.download(connection.keep_for(pieces), priority);
-        Ok(OpenedFile { size, pieces })
+    ) -> BoxFuture<'_, Result<OpenedFile, FetchError>> {
+        Box::pin(async move {
+            let _waiting = self.traffic.begin_waiting(priority);
+            let fetch = |client: FileClient| async move { client.fetch(file, offset).await };
+            let (OpenedFile { size, pieces }, connection) =
+                self.call(from, priority, fetch).await?;
+            let pieces = self.traffic.download(connection.keep_for(pieces), priority);
+            Ok(OpenedFile { size, pieces })
+        })
     }
 
     /// As [`FileClient::inspect`].
     ///
     /// # Errors
     /// [`FetchError`]. Reading the answers may still fail.
-    pub async fn inspect(
-        &self,
+    pub fn inspect<'a>(
+        &'a self,
         from: DeviceId,
-        ids: &[[u8; 32]],
-    ) -> Result<BoxStream<'static, Result<Inspected, FetchError>>, FetchError> {
-        let inspect = |client: FileClient| async move { client.inspect(ids).await };
-        let (answers, connection) = self.call(from, Priority::Normal, inspect).await?;
-        Ok(connection.keep_for(answers))
+        ids: &'a [[u8; 32]],
+    ) -> BoxFuture<'a, Result<BoxStream<'static, Result<Inspected, FetchError>>, FetchError>> {
+        Box::pin(async move {
+            let inspect = |client: FileClient| async move { client.inspect(ids).await };
+            let (answers, connection) = self.call(from, Priority::Normal, inspect).await?;
+            Ok(connection.keep_for(answers))
+        })
     }
 
     fn peer<T>(&self, device: DeviceId, with: impl FnOnce(&mut Peer) -> T) -> T {

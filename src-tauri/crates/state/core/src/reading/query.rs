@@ -16,6 +16,7 @@ mod overviews;
 
 use std::sync::Arc;
 
+use futures_util::future::BoxFuture;
 use kinfolio_catalog::{FieldType, FileHash, Naming, Part, PhotoFile, View};
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_search::{Query, Recognised, folded};
@@ -136,12 +137,14 @@ pub struct Found {
 ///
 /// # Errors
 /// The query is invalid ([`LibraryError::BadQuery`] says where and why), or the index fails.
-pub async fn search(searcher: &Searcher, mut wanted: Wanted) -> Result<Found> {
-    wanted = wanted.without_as_shown();
-    wanted.query = spelled_out(searcher, &wanted.query, wanted.forms);
-    let query = parse_request(searcher, &wanted).await?;
-    let query = resolve(searcher, query, &wanted.query).await?;
-    page(searcher, query, wanted).await
+pub fn search(searcher: &Searcher, mut wanted: Wanted) -> BoxFuture<'_, Result<Found>> {
+    Box::pin(async move {
+        wanted = wanted.without_as_shown();
+        wanted.query = spelled_out(searcher, &wanted.query, wanted.forms);
+        let query = parse_request(searcher, &wanted).await?;
+        let query = resolve(searcher, query, &wanted.query).await?;
+        page(searcher, query, wanted).await
+    })
 }
 
 /// Searches by description: returns the photos that a model considers to show what the query describes, the best first.
@@ -354,53 +357,58 @@ async fn resolve(searcher: &Searcher, query: Query, text: &str) -> Result<Query>
 
 /// Takes the text of a query through all steps before the index runs it. `read` says how much the query may guess,
 /// unless it begins with [`AS_SHOWN`].
-async fn prepare(
-    searcher: &Searcher,
-    text: &str,
+fn prepare<'a>(
+    searcher: &'a Searcher,
+    text: &'a str,
     read: fn(Query) -> Query,
     of_whole_photos: bool,
     naming: Naming,
-) -> Result<Query> {
-    let (text, is_as_shown) = split_as_shown(text);
-    let text = &spelled_out(searcher, text, is_as_shown);
-    let query = parse(searcher, text)?;
-    let query = if is_as_shown {
-        query.with_forms()
-    } else {
-        read(query)
-    };
-    let mut query = interpret_words(searcher, query, text, of_whole_photos).await?;
-    // The former names of places go with the rules of the version that used them.
-    if naming != Naming::Current {
-        query.allow_all_typos();
-    }
-    resolve(searcher, query, text).await
+) -> BoxFuture<'a, Result<Query>> {
+    Box::pin(async move {
+        let (text, is_as_shown) = split_as_shown(text);
+        let text = &spelled_out(searcher, text, is_as_shown);
+        let query = parse(searcher, text)?;
+        let query = if is_as_shown {
+            query.with_forms()
+        } else {
+            read(query)
+        };
+        let mut query = interpret_words(searcher, query, text, of_whole_photos).await?;
+        // The former names of places go with the rules of the version that used them.
+        if naming != Naming::Current {
+            query.allow_all_typos();
+        }
+        resolve(searcher, query, text).await
+    })
 }
 
 /// For each query, returns those of `photos` that it would find if their places had this `naming`, which the
 /// index may not have. Pass at most a few thousand photos. An invalid query, as after the removal of a field, finds
 /// nothing.
-pub async fn matching(
-    searcher: &Searcher,
-    view: &View,
-    texts: &[&str],
-    photos: &[PhotoFile],
+pub fn matching<'a>(
+    searcher: &'a Searcher,
+    view: &'a View,
+    texts: &'a [&'a str],
+    photos: &'a [PhotoFile],
     naming: Naming,
-) -> Result<Vec<Vec<FileHash>>> {
-    // The places in the index decide what a sentence means.
-    searcher.projection().wait_for_initial_index().await?;
-    let mut queries = Vec::new();
-    let mut are_valid = Vec::new();
-    for text in texts {
-        let prepared = prepare(searcher, text, Query::exactly, true, naming).await;
-        let is_valid = !matches!(prepared, Err(LibraryError::BadQuery(_)));
-        are_valid.push(is_valid);
-        queries.extend(is_valid.then_some(prepared).transpose()?);
-    }
-    let index = &searcher.projection().index;
-    let mut found = block_in_place(|| index.matching(view, &queries, photos, naming))?.into_iter();
-    let next = |is_valid: bool| is_valid.then(|| found.next()).flatten().unwrap_or_default();
-    Ok(are_valid.into_iter().map(next).collect())
+) -> BoxFuture<'a, Result<Vec<Vec<FileHash>>>> {
+    Box::pin(async move {
+        // The places in the index decide what a sentence means.
+        searcher.projection().wait_for_initial_index().await?;
+        let mut queries = Vec::new();
+        let mut are_valid = Vec::new();
+        for text in texts {
+            let prepared = prepare(searcher, text, Query::exactly, true, naming).await;
+            let is_valid = !matches!(prepared, Err(LibraryError::BadQuery(_)));
+            are_valid.push(is_valid);
+            queries.extend(is_valid.then_some(prepared).transpose()?);
+        }
+        let index = &searcher.projection().index;
+        let mut found =
+            block_in_place(|| index.matching(view, &queries, photos, naming))?.into_iter();
+        let next = |is_valid: bool| is_valid.then(|| found.next()).flatten().unwrap_or_default();
+        Ok(are_valid.into_iter().map(next).collect())
+    })
 }
 
 /// The number of photos that match a query.

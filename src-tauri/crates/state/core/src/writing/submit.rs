@@ -2,6 +2,7 @@
 //! shows them, so that the caller's next read sees its own change.
 
 use bytes::Bytes;
+use futures_util::future::BoxFuture;
 use kinfolio_catalog::{EditContext, EditId, FileHash, LibraryEdit, PhotoChange, SettingsChange};
 use kinfolio_node::Receipt;
 
@@ -97,44 +98,46 @@ pub async fn write(core: &Core, payloads: Vec<Bytes>, photos: u64) -> Result<Don
 ///
 /// # Errors
 /// The ledger or the catalogue fails. If only the catalogue has failed, the error says that the change was saved.
-pub async fn send(core: &Core, payloads: Vec<Bytes>) -> Result<Sent> {
-    // An edit claims that its author has seen the whole chain, so a new device must show all of it first.
-    if let Some(goal) = core.projection().catching_up.goal() {
-        let tip = core.node().tip().height;
-        if tip < goal {
-            return Err(LibraryError::CatchingUp);
+pub fn send(core: &Core, payloads: Vec<Bytes>) -> BoxFuture<'_, Result<Sent>> {
+    Box::pin(async move {
+        // An edit claims that its author has seen the whole chain, so a new device must show all of it first.
+        if let Some(goal) = core.projection().catching_up.goal() {
+            let tip = core.node().tip().height;
+            if tip < goal {
+                return Err(LibraryError::CatchingUp);
+            }
+            let shown = core.projection().wait_until_shown(tip).await;
+            shown.map_err(|error| error.of_change(false))?;
         }
-        let shown = core.projection().wait_until_shown(tip).await;
-        shown.map_err(|error| error.of_change(false))?;
-    }
-    let receipt: Receipt = core
-        .node()
-        .submit(payloads)
-        .await
-        .map_err(|error| core.submit_error(error))?;
-    let first = receipt.first;
-    if let Some(height) = receipt.height {
-        match core.projection().wait_until_shown(height).await {
-            // The edits are in the ledger, so they will be shown after the next start.
+        let receipt: Receipt = core
+            .node()
+            .submit(payloads)
+            .await
+            .map_err(|error| core.submit_error(error))?;
+        let first = receipt.first;
+        if let Some(height) = receipt.height {
+            match core.projection().wait_until_shown(height).await {
+                // The edits are in the ledger, so they will be shown after the next start.
+                Ok(()) | Err(LibraryError::Closing) => {}
+                Err(error) => return Err(error.of_change(true)),
+            }
+            let settled = CommitState::Committed;
+            return Ok(Sent {
+                settled,
+                height,
+                first,
+            });
+        }
+        match updating::update(core).await {
+            // The edits are on disk, so they will be shown after the next start.
             Ok(()) | Err(LibraryError::Closing) => {}
             Err(error) => return Err(error.of_change(true)),
         }
-        let settled = CommitState::Committed;
-        return Ok(Sent {
-            settled,
-            height,
+        Ok(Sent {
+            settled: CommitState::Pending,
+            height: core.projection().height(),
             first,
-        });
-    }
-    match updating::update(core).await {
-        // The edits are on disk, so they will be shown after the next start.
-        Ok(()) | Err(LibraryError::Closing) => {}
-        Err(error) => return Err(error.of_change(true)),
-    }
-    Ok(Sent {
-        settled: CommitState::Pending,
-        height: core.projection().height(),
-        first,
+        })
     })
 }
 
