@@ -66,7 +66,7 @@ struct Session {
 /// The admin token cannot be read.
 pub fn begin(access: &Access, grant: Grant) -> Result<String> {
     let end_ms = now_ms().saturating_add_unsigned(LIFETIME.as_secs() * 1000);
-    debug_assert!(
+    assert!(
         SCOPES.contains(&grant.scope),
         "every scope needs a position in SCOPES"
     );

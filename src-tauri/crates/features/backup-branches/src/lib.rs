@@ -316,7 +316,7 @@ struct Candidate {
 
 /// Picks the deepest epoch that no other epoch continues. `candidates` are in the order of their entries.
 fn choose(candidates: &[Candidate]) -> NewestBranch {
-    debug_assert!(
+    assert!(
         candidates
             .iter()
             .enumerate()

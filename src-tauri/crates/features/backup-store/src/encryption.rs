@@ -192,7 +192,7 @@ impl BackupKeys {
         header.extend_from_slice(MAGIC);
         header.extend_from_slice(&key.id);
         header.extend_from_slice(nonce);
-        debug_assert_eq!(
+        assert_eq!(
             header.len() as u64,
             HEADER_BYTES,
             "readers find the first chunk at this offset"

@@ -118,7 +118,7 @@ impl BackupStore {
         range: Range<u64>,
     ) -> Result<VerifiedStream, BackupStoreError> {
         let ContentObject { path, size, .. } = object.clone();
-        debug_assert!(
+        assert!(
             range.start < range.end && range.end <= size,
             "the caller clamps the range and handles an empty one"
         );

@@ -42,7 +42,7 @@ impl Sums {
     /// Adds the next bytes of the original, in a piece of any length.
     pub(crate) fn update(&mut self, mut bytes: &[u8]) {
         while !bytes.is_empty() {
-            debug_assert!(self.bytes_left > 0, "a full chunk is finished at once");
+            assert!(self.bytes_left > 0, "a full chunk is finished at once");
             let taken = bytes.len().min(self.bytes_left as usize);
             self.chunk.update(&bytes[..taken]);
             self.bytes_left -= taken as u64;

@@ -116,7 +116,7 @@ async fn last_between(
     mut existing: u64,
     mut missing: u64,
 ) -> Result<u64> {
-    debug_assert!(existing <= missing, "the search goes upwards");
+    assert!(existing <= missing, "the search goes upwards");
     while missing - existing > 1 {
         let middle = existing + (missing - existing) / 2;
         if exists(store, range, middle).await? {

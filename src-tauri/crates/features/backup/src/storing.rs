@@ -244,7 +244,7 @@ async fn upload_claimed(
     store: &BackupStore,
     claimed: Vec<Upload>,
 ) -> Result<()> {
-    debug_assert!(
+    assert!(
         store.is_marked(),
         "a folder without a marker has no name under which copies could be recorded"
     );

@@ -139,7 +139,7 @@ impl Details {
                 is_caption_replaced: false,
             };
         }
-        debug_assert!(
+        assert!(
             keeps.place && keeps.people,
             "details include the place and people"
         );

@@ -58,7 +58,7 @@ pub(crate) async fn run(
         job.current = None;
         job.state = match result {
             Ok(()) => {
-                debug_assert_eq!(job.processed(), job.found, "each file has one result");
+                assert_eq!(job.processed(), job.found, "each file has one result");
                 JobState::Done
             }
             Err(_) if is_cancelled_by_user => JobState::Cancelled,

@@ -199,7 +199,7 @@ pub(crate) fn note_if_was_photo(ingest: &Ingest, path: &Path) -> Result<bool> {
 /// lengths. The result has one entry for each of them. It blocks.
 pub(crate) fn encrypted_forms(gone: &[(PathBuf, u64)]) -> Vec<Option<PathBuf>> {
     let folder = gone.first().and_then(|(path, _)| path.parent());
-    debug_assert!(
+    assert!(
         gone.iter().all(|(path, _)| path.parent() == folder),
         "only the directory of the first file is searched"
     );

@@ -33,7 +33,7 @@ pub struct FileList {
 impl FileList {
     /// A list of which only the first entries are known.
     pub(crate) fn partial(count: u64, first: Vec<Entry>) -> Self {
-        debug_assert!(
+        assert!(
             count >= first.len() as u64,
             "the count includes the listed entries"
         );

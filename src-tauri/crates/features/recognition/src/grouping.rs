@@ -196,7 +196,7 @@ impl Clustering {
             self.clusters.resume(&saved.unwrap_or_default(), &faces);
         }
         let clusters = self.clusters.of(&faces);
-        debug_assert_eq!(clusters.len(), faces.len(), "each face is in one cluster");
+        assert_eq!(clusters.len(), faces.len(), "each face is in one cluster");
         if faces.len().abs_diff(self.saved_faces) >= SAVED_EVERY
             || (faces.len() >= SAVED_EVERY && !path.exists())
         {

@@ -59,7 +59,7 @@ pub(crate) fn analyse(
             portraits.push(portrait);
         }
     }
-    debug_assert_eq!(
+    assert_eq!(
         merged.faces.len(),
         portraits.len(),
         "portraits are matched to faces by their index"

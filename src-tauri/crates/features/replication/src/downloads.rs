@@ -377,7 +377,7 @@ impl Downloads {
         if !replication.belongs() {
             return;
         }
-        debug_assert!(
+        assert!(
             self.complete_height <= self.scanned_height,
             "only scanned blocks can be complete"
         );

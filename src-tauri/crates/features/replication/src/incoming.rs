@@ -112,7 +112,7 @@ impl Incoming {
         offset: u64,
         background: CancellationToken,
     ) -> Self {
-        debug_assert!(
+        assert!(
             offset <= photo.size,
             "a download starts within the original"
         );

@@ -17,7 +17,7 @@ const DATED_PHOTOS_MIN: usize = 3;
 
 /// Makes one proposal for each folder and each kind of evidence. `shots` must be sorted by wall time.
 pub(crate) fn propose(shots: &[&Shot]) -> Vec<Proposal> {
-    debug_assert!(
+    assert!(
         shots.is_sorted_by_key(|shot| shot.wall_ms()),
         "a folder's period is read from its first and last shot"
     );

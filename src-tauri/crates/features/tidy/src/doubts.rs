@@ -48,7 +48,7 @@ pub(crate) struct Doubt<'s> {
 
 /// Finds all doubts. `shots` must be sorted by wall time. No photo is in two doubts.
 pub(crate) fn find<'s>(shots: &[&'s Shot], evidence: &Evidence<'s>) -> Vec<Doubt<'s>> {
-    debug_assert!(
+    assert!(
         shots.is_sorted_by_key(|shot| shot.wall_ms()),
         "the rules need the shots in the order of time"
     );

@@ -163,7 +163,7 @@ pub fn choose(
             continue;
         }
         let picked = remaining.swap_remove(best);
-        debug_assert_eq!(
+        assert_eq!(
             picked.shots.len(),
             1,
             "a moment is reduced to its best shot before it is picked"

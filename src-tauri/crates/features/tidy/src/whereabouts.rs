@@ -49,7 +49,7 @@ pub(crate) struct Whereabouts<'s> {
 impl<'s> Whereabouts<'s> {
     /// Builds the model. `shots` must be sorted by wall time, and must not include photos with doubted dates.
     pub(crate) fn learn(shots: &[&'s Shot]) -> Self {
-        debug_assert!(
+        assert!(
             shots.is_sorted_by_key(|shot| shot.wall_ms()),
             "spans of time are found by binary search"
         );

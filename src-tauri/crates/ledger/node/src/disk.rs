@@ -14,7 +14,7 @@ pub(crate) struct Disk {
 impl Disk {
     /// Starts a sync. [`Disk::synced`] must have returned the result of the previous one.
     pub(crate) fn sync(&mut self, sync: Sync) {
-        debug_assert!(self.running.is_none(), "only one sync runs at a time");
+        assert!(self.running.is_none(), "only one sync runs at a time");
         self.running = Some(spawn_blocking(move || sync.run()));
     }
 

@@ -483,7 +483,7 @@ impl EventLoop {
     fn ticket(&mut self, waiter: Waiter) -> Ticket {
         self.next_ticket += 1;
         let earlier = self.waiters.insert(self.next_ticket, waiter);
-        debug_assert!(earlier.is_none(), "each ticket is used only once");
+        assert!(earlier.is_none(), "each ticket is used only once");
         self.next_ticket
     }
 

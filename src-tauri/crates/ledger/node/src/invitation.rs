@@ -147,7 +147,7 @@ impl Invitation {
         bytes.extend(self.expires_s.to_be_bytes());
         bytes.extend(self.inviter.0);
         bytes.extend(self.secret.0);
-        debug_assert_eq!(bytes.len(), HEAD_BYTES, "the proof covers these bytes");
+        assert_eq!(bytes.len(), HEAD_BYTES, "the proof covers these bytes");
         // An address that would make the text too long is left out.
         for address in self.addresses.iter().take(ADDRESSES_MAX) {
             let encoded = encode_address(address);

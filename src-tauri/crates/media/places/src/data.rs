@@ -63,7 +63,7 @@ fn text(number: usize) -> String {
     let packed = &blocks[u32::from_le_bytes(starts[number]) as usize..];
     let mut text = String::new();
     let unpacked = DeflateDecoder::new(packed).read_to_string(&mut text);
-    debug_assert!(unpacked.is_ok());
+    assert!(unpacked.is_ok());
     text
 }
 

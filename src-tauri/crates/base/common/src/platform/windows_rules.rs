@@ -1,4 +1,4 @@
-//! Makes a debug build on Linux follow Windows' rules for files, if `KINFOLIO_WINDOWS_RULES` is `on`. Wine does not
+//! Makes a local build on Linux follow Windows' rules for files, if `KINFOLIO_WINDOWS_RULES` is `on`. Wine does not
 //! enforce all of them. `docs/internals/platforms.md` lists them.
 
 use std::cell::Cell;
@@ -14,7 +14,7 @@ const SCANNER_PERIOD: u32 = 4;
 pub(crate) fn are_on() -> bool {
     static IS_SET: LazyLock<bool> =
         LazyLock::new(|| env::var_os("KINFOLIO_WINDOWS_RULES").is_some_and(|value| value == "on"));
-    cfg!(all(debug_assertions, target_os = "linux")) && *IS_SET
+    cfg!(all(feature = "testing", target_os = "linux")) && *IS_SET
 }
 
 /// The drive at a folder. A folder `E` is one while a file `E.volume` lies beside it, which holds its serial number or

@@ -155,7 +155,7 @@ impl BranchHistory {
 pub async fn ledger_has(node: &Node, ranges: Vec<EditRange>) -> Result<Vec<bool>> {
     let count = ranges.len();
     let holdings = node.holding(ranges).await.map_err(LibraryError::Submit)?;
-    debug_assert_eq!(
+    assert_eq!(
         holdings.len(),
         count,
         "callers match the answers to the ranges by position"

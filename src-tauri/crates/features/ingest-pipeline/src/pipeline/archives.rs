@@ -369,7 +369,7 @@ pub(super) fn unpack(archives: &[PathBuf], folder: &Path, stop: &Cancel, emit: &
                 unpacked_count -= 1;
             }
             unpacked_count += 1;
-            debug_assert!(
+            assert!(
                 unpacked_count <= UNPACKED_MAX,
                 "too many files are unpacked"
             );

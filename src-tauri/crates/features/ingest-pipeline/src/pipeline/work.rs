@@ -237,7 +237,7 @@ impl Job<'_> {
     fn publish_group(&self, group: Vec<Finished>) -> Result<(), ImportError> {
         let (copies, candidates): (Vec<_>, Vec<_>) = group.into_iter().unzip();
         let stored = self.pipeline.originals.publish(copies)?;
-        debug_assert_eq!(stored.len(), candidates.len(), "each copy has a result");
+        assert_eq!(stored.len(), candidates.len(), "each copy has a result");
         for (mut candidate, stored) in candidates.into_iter().zip(stored) {
             match &mut candidate {
                 Candidate::New(file) => file.new = stored.new,

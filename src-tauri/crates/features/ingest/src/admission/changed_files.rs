@@ -219,7 +219,7 @@ impl Admission {
         source: Option<&SourceFile>,
     ) -> Result<()> {
         let photo = &earlier.photo;
-        debug_assert!(
+        assert!(
             earlier.is_same_shot() && earlier.may_join && !photo.purged,
             "only the same shot may become a version, and never of a purged photo"
         );

@@ -125,7 +125,7 @@ impl Admission {
     /// Carries out a plan: adds the record and its removal to the batch, and queues the details that the record lacks.
     fn queue_record(&mut self, plan: RecordPlan) {
         let id = plan.record.id;
-        debug_assert!(
+        assert!(
             !self.batch.ids().contains(&id),
             "the claim lets an original into the batch only once"
         );

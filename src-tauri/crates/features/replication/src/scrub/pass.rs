@@ -99,7 +99,7 @@ impl Pass {
 
     /// Ends the running pass, and begins the wait for the next.
     pub(super) fn end(&mut self, now_ms: i64) {
-        debug_assert!(self.running, "a pass ends only after it has begun");
+        assert!(self.running, "a pass ends only after it has begun");
         self.running = false;
         self.finished_ms = Some(now_ms);
         self.since_ms = now_ms;

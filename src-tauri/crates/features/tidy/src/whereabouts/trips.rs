@@ -55,7 +55,7 @@ struct HomeEvidence<'a, 's> {
 
 /// Finds all trips, and sets [`Fix::trip`] in `fixes`. `shots` must be sorted by wall time, and `fixes` by instant.
 pub(super) fn find<'s>(shots: &[&'s Shot], fixes: &mut [Fix<'s>], homes: &Homes) -> Vec<Trip<'s>> {
-    debug_assert!(
+    assert!(
         fixes.is_sorted_by_key(|fix| fix.unix_ms),
         "stays are built from fixes in the order of their instants"
     );
@@ -81,7 +81,7 @@ pub(super) fn find<'s>(shots: &[&'s Shot], fixes: &mut [Fix<'s>], homes: &Homes)
     }
     let mut numbers = HashMap::default();
     for (number, trip) in trips.iter_mut().enumerate() {
-        debug_assert!(
+        assert!(
             trip.fixes.is_sorted_by_key(|fix| fix.unix_ms),
             "a trip's fixes are found by binary search"
         );

@@ -218,7 +218,7 @@ impl<S: Store> Engine<S> {
         let Some(voter) = self.backup.up else {
             return;
         };
-        debug_assert!(
+        assert!(
             matches!(
                 message,
                 Message::Prepare { .. } | Message::Accept { .. } | Message::Ask { .. }

@@ -155,7 +155,7 @@ impl<S: Store> Engine<S> {
     /// Signs `payloads` as the next batch of this incarnation, and adds the batch to the mempool. `claims` are the
     /// callers that wait for it.
     pub(super) fn sign(&mut self, clock: Clock, mut payloads: Vec<Payload>, claims: Vec<Claim>) {
-        debug_assert!(!payloads.is_empty(), "a batch has at least one edit");
+        assert!(!payloads.is_empty(), "a batch has at least one edit");
         // The batch's note names the pending edits of other devices that users had seen, so that the batch is ordered
         // after them. An edit that has left the mempool is decided, and the batch's base covers it.
         let seen = self.own.shown.iter().copied();

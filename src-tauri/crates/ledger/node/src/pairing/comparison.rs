@@ -63,7 +63,7 @@ impl Attempts {
 
     /// Counts an attempt, whether or not it is ever finished, and returns the inviter's nonce.
     pub(super) fn answer(&mut self, commitment: Commitment) -> Nonce {
-        debug_assert!(self.are_left(), "each attempt is a chance for a relay");
+        assert!(self.are_left(), "each attempt is a chance for a relay");
         let nonce = kinfolio_environment::random();
         self.0.push((commitment, nonce));
         nonce

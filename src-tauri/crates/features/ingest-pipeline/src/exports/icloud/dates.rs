@@ -50,7 +50,7 @@ pub(super) fn dates(texts: &[&str]) -> Result<Vec<Option<i64>>, String> {
         .into_iter()
         .filter(|reading| count(reading) == best_count);
     let first = best.next().unwrap_or_default();
-    debug_assert_eq!(first.len(), texts.len(), "each text has a result");
+    assert_eq!(first.len(), texts.len(), "each text has a result");
     match texts.iter().find(|text| !text.is_empty()) {
         Some(text) if best_count == 0 || best.any(|other| other != first) => {
             Err(format!("dates such as {text:.40} are not clear"))

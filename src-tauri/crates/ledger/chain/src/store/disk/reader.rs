@@ -81,7 +81,7 @@ impl BlockReader {
 
     pub(super) fn add_file(&self, number: u32, file: Arc<dyn File>) {
         let mut shared = self.shared.write();
-        debug_assert_eq!(
+        assert_eq!(
             shared.files.len(),
             number as usize,
             "segments are added in order"
@@ -91,7 +91,7 @@ impl BlockReader {
 
     pub(super) fn publish(&self, height: Height, place: FramePosition) {
         let mut shared = self.shared.write();
-        debug_assert_eq!(
+        assert_eq!(
             shared.places.len() as u64,
             height,
             "heights are decided in order"

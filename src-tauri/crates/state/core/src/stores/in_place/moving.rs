@@ -166,7 +166,7 @@ impl InPlace {
         files: &[ListedFile],
         found: &Match,
     ) -> Result<()> {
-        debug_assert_eq!(
+        assert_eq!(
             files.len(),
             found.files.len(),
             "the match was made for these files"
@@ -266,7 +266,7 @@ impl InPlace {
         files: &[ListedFile],
         found: &Match,
     ) -> Result<()> {
-        debug_assert_eq!(
+        assert_eq!(
             files.len(),
             found.files.len(),
             "the match was made for these files"
@@ -295,7 +295,7 @@ impl InPlace {
 
     /// Records that files have moved into a folder that is not their own folder at a new location.
     fn move_files(&self, files: &[ListedFile], found: &Match) -> Result<()> {
-        debug_assert_eq!(
+        assert_eq!(
             files.len(),
             found.files.len(),
             "the match was made for these files"

@@ -84,7 +84,7 @@ impl InPlace {
     /// Runs all steps of the search for these files, and remembers those that were not found. The caller must hold the
     /// lock `searching`.
     pub(super) fn search_for(&self, mut sought: Vec<ListedFile>) -> Result<()> {
-        debug_assert!(self.searching.is_locked(), "the caller holds the lock");
+        assert!(self.searching.is_locked(), "the caller holds the lock");
         let mut look_alikes = HashMap::<_, Vec<_>>::new();
         // A folder that is gone comes first, so that it is still followed if it was moved into another one.
         let likely =

@@ -383,7 +383,7 @@ impl Table {
         let is_wanted = |other: &Entry| other.folder == folder && other.inside == inside;
         let entry = entries.remove(entries.iter().position(is_wanted)?);
         let row = self.folders.get_mut(&folder)?;
-        debug_assert!(
+        assert!(
             row.counts[entry.mark as usize] > 0,
             "`put_file` has counted each entry"
         );
