@@ -1,5 +1,5 @@
 .PHONY: run quick test test-system shots soak bench check package test-packages test-platforms
-# `test` and `test-system` share their build.
+# `test`, `test-system` and `check` share one build.
 .NOTPARALLEL:
 
 run:   ; @scripts/run

@@ -5,7 +5,7 @@ from pathlib import Path
 
 CACHE = Path(os.environ["KINFOLIO_CACHE"]).absolute()
 TOOLS = CACHE / "tools"
-PROGRAMS = Path(os.environ["CARGO_TARGET_DIR"]).absolute() / "release"
+PROGRAMS = Path(os.environ["CARGO_TARGET_DIR"]).absolute() / "local"
 KINFOLIO = PROGRAMS / "kinfolio"
 # Photos of real cameras, which are not part of the project.
 SHARED = Path("../shared")

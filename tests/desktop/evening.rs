@@ -12,7 +12,7 @@ const PHOTOS: usize = 12;
 const TAG: &str = "holiday/greece";
 
 #[test]
-fn smoke_drop_see_tag_find_close_and_find_again() -> Result<(), Failure> {
+fn drop_see_tag_find_close_and_find_again() -> Result<(), Failure> {
     let desktop = Desktop::start()?;
     let library = desktop.folder("library");
     let files = files(&desktop)?;

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 const WINDOW: &str = "(.+ – )?Kinfolio";
 
 #[test]
-fn smoke_a_second_start_raises_the_first_window_and_ends() -> Result<(), Failure> {
+fn a_second_start_raises_the_first_window_and_ends() -> Result<(), Failure> {
     let desktop = Desktop::start()?;
     let library = desktop.folder("library");
     let first = desktop.start_plain(&library)?;
@@ -98,7 +98,7 @@ fn the_app_explains_what_to_do_when_there_is_no_display() -> Result<(), Failure>
 }
 
 #[test]
-fn smoke_files_are_handed_over_and_imported() -> Result<(), Failure> {
+fn files_are_handed_over_and_imported() -> Result<(), Failure> {
     let desktop = Desktop::start()?;
     let library = made(&desktop)?;
     let photos = sample(&desktop, 3)?;

@@ -245,7 +245,7 @@ pub fn shots() -> Result<PathBuf, Failure> {
 /// A program of the workspace, built beside the test that runs.
 ///
 /// # Errors
-/// It is not there: `make test` builds it, `cargo test` alone does not.
+/// It is not there: `make test-system` builds it, `cargo test` alone does not.
 pub fn program(name: &str) -> Result<PathBuf, Failure> {
     let test = std::env::current_exe().map_err(|source| Failure::io("find this test", source))?;
     let folder = test

@@ -54,7 +54,7 @@ pub enum Failure {
     },
     /// A program of the workspace is missing.
     #[error(
-        "{program} is not there: `make test` builds it, or `cargo build -p kinfolio-desktop -p kinfolio-cli`"
+        "{program} is not there: `make test-system` builds it, or `cargo build -p kinfolio-desktop -p kinfolio-cli`"
     )]
     NotBuilt {
         /// Where it should be.

@@ -174,22 +174,22 @@ fn the_programs_in_packages_lack_the_feature_for_tests() {
     assert_eq!(features(&["kinfolio-tests"]).trim(), "testing");
 }
 
-/// With another feature, `make test` would compile that dependency and all its users again after `make run`.
+/// With another feature, `make test` would compile that crate and all its users again after `make run`.
 #[test]
 fn tests_add_no_feature_to_a_dependency_of_the_programs() {
-    let dependencies = |selection: &str| -> BTreeSet<String> {
+    let dependencies = |edges: &str| -> BTreeSet<String> {
         let mut tree = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
         tree.args(["tree", "--offline", "--prefix=none", "--format={p} {f}"]);
-        let listed = ran(tree.args(selection.split(' ')).current_dir(root())).succeeded();
-        let others = listed
-            .stdout
+        tree.args(["--workspace", "--no-default-features", "--edges", edges]);
+        tree.args(["--exclude=kinfolio-bench", "--exclude=kinfolio-fuzz"]);
+        let listed = ran(tree.current_dir(root())).succeeded().stdout;
+        listed
             .lines()
-            .filter(|line| !line.starts_with("kinfolio-"));
-        others.map(|line| line.replace(" (*)", "")).collect()
+            .map(|line| line.replace(" (*)", ""))
+            .collect()
     };
-    let of_programs =
-        dependencies("--edges=normal,build --package=kinfolio-cli --package=kinfolio-desktop");
-    let of_tests = dependencies("--workspace --exclude=kinfolio-bench --exclude=kinfolio-fuzz");
+    let of_programs = dependencies("normal,build");
+    let of_tests = dependencies("normal,build,dev");
     assert!(of_programs.len() > 100, "{of_programs:?}");
     let changed = &of_programs - &of_tests;
     assert!(

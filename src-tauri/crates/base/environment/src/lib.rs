@@ -35,7 +35,8 @@ pub use signals::{StopSignals, interrupted};
 pub use streams::{Input, Output, stderr, stdin, stdout};
 pub use time_limit::TimeLimit;
 
-/// Whether tests can simulate processes and hold workers. Without it, the compiler drops that code.
+/// Whether tests can simulate processes and hold workers. That is so in the build that they share with `make run`.
+/// In packages, the compiler drops that code.
 pub const IS_TEST_BUILD: bool = cfg!(feature = "testing");
 
 /// The time on this device's clock, which may be wrong and may jump.

@@ -5,7 +5,7 @@
 //! only for the test that writes it.
 
 mod consistent;
-#[cfg(test)]
+#[cfg(all(test, feature = "openapi"))]
 mod description;
 pub mod extract;
 mod hidden;

@@ -82,7 +82,7 @@ macro_rules! api {
 
         api!(@requests $($early)+ $($others)+);
 
-        #[cfg(test)]
+        #[cfg(all(test, feature = "openapi"))]
         api!(@description $($early)+ $($others)+);
     };
     (@requests $($method:ident $path:literal => $module:ident::$handler:ident,)+) => {

@@ -18,7 +18,7 @@ use super::search::{LIMIT_DEFAULT, bounded};
 use crate::extract::{self, Query, Segment};
 
 /// Lists the household's albums, with counts and settings
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/albums",
     tag = "organise",
@@ -41,7 +41,7 @@ pub(crate) async fn albums(
 }
 
 /// Returns the period, the area and a cover of an album
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/albums/{name}/overview",
     tag = "organise",
@@ -58,7 +58,7 @@ pub(crate) async fn album_overview(
 /// Lists the photos of an album in its order
 ///
 /// Files that belong together are one photo.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/albums/{name}/photos",
     tag = "organise",
@@ -77,7 +77,7 @@ pub(crate) async fn album_photos(
 }
 
 /// Changes the order, cover, folder or search of an album
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     patch,
     path = "/api/v1/albums/{name}/settings",
     tag = "organise",
@@ -96,7 +96,7 @@ pub(crate) async fn change_album(
 /// Moves photos within an album
 ///
 /// Its order becomes `manual`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/albums/{name}/reorder",
     tag = "organise",

@@ -15,7 +15,7 @@ use crate::extract::{self, Query};
 const LIMIT_DEFAULT: u32 = 50;
 
 /// Lists groups of photos that look alike
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/alike",
     tag = "organise",
@@ -46,7 +46,7 @@ pub(crate) async fn groups(
 ///
 /// The photo gets their labels, captions and edits, and the best date, place and rating. They move to the trash.
 /// `POST /undo` undoes all of it.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/alike/keep",
     tag = "organise",

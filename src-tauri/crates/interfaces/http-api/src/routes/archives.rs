@@ -16,7 +16,7 @@ use super::files::form::{self, FormFiles};
 ///
 /// Send all parts of an export in one form. Nothing is stored yet when this responds: follow the import until it is
 /// done. It does not continue after a restart.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/archives",
     tag = "import",

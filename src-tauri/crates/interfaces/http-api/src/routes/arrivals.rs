@@ -14,7 +14,7 @@ use super::search::{LIMIT_DEFAULT, bounded};
 use crate::extract::Query;
 
 /// Lists the phones, programs, links and devices from which photos have come
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/senders",
     tag = "photos",
@@ -28,7 +28,7 @@ pub(crate) async fn senders(State(library): State<Library>) -> Result<Json<Sende
 /// Lists the recently added photos, by the day on which they came and by their sender
 ///
 /// Archived and hidden photos are left out. Files that belong together are one photo.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/recently-added",
     tag = "photos",

@@ -27,7 +27,7 @@ impl FromRef<App> for Root {
 }
 
 /// Lists the disks that are connected to this device
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/backup/disks",
     tag = "household",
@@ -43,16 +43,16 @@ pub(crate) async fn backup_disks(
 }
 
 #[derive(Deserialize)]
-#[cfg_attr(test, derive(utoipa::IntoParams))]
-#[cfg_attr(test, into_params(parameter_in = Query))]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub(crate) struct FolderQuery {
     /// An absolute path on this device.
-    #[cfg_attr(test, param(value_type = String))]
+    #[cfg_attr(feature = "openapi", param(value_type = String))]
     path: PathBuf,
 }
 
 /// Describes a folder of this device, or the nearest one above it that exists
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/backup/folder",
     tag = "household",
@@ -75,8 +75,8 @@ pub(crate) async fn backup_folder(
 }
 
 #[derive(Deserialize)]
-#[cfg_attr(test, derive(utoipa::IntoParams))]
-#[cfg_attr(test, into_params(parameter_in = Query))]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub(crate) struct TestQuery {
     /// Test only what a restore needs.
     #[serde(default)]
@@ -86,7 +86,7 @@ pub(crate) struct TestQuery {
 /// Tests a place for the backup
 ///
 /// Writes a few small files there and deletes them. Saves nothing. If the place cannot be used, the status is 409.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/backup/test",
     tag = "household",
@@ -109,7 +109,7 @@ pub(crate) async fn test_backup(
 ///
 /// Creates the folder if it is called `Kinfolio Backup`, and tests the place. Credentials that work are saved on this
 /// device only, and take effect at once. `PATCH /api/v1/household` makes the place the household's backup.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/backup/prepare",
     tag = "household",

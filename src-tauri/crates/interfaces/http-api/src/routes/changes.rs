@@ -14,9 +14,9 @@ const LIMIT_MAX: u32 = 10_000;
 
 /// Where to continue.
 #[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[cfg_attr(test, into_params(parameter_in = Query))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub(crate) struct ChangesParams {
     /// `height` of the last answer; 0 (the default) for all photos.
     #[serde(default)]
@@ -30,7 +30,7 @@ pub(crate) struct ChangesParams {
 ///
 /// Includes photos that were moved to the trash or purged. Heights are the same on all devices. Pending edits appear
 /// once they are in a block.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/changes",
     tag = "events",

@@ -27,7 +27,7 @@ const LOCAL_ONLY: &str =
     "this works only on the machine that holds the library: use the app or `kinfolio` there";
 
 /// Starts to check whether files of this machine are safe in the library; imports nothing
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post, path = "/api/v1/checks", tag = "import",
     responses((status = 200, body = CheckJob))
 ))]
@@ -49,7 +49,7 @@ pub(crate) async fn start_check(
 }
 
 /// Returns one check
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get, path = "/api/v1/checks/{id}", tag = "import",
     params(("id" = String, Path, description = "The check's id")),
     responses((status = 200, body = CheckJob))
@@ -64,7 +64,7 @@ pub(crate) async fn check_job(
 }
 
 /// Cancels a check
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete, path = "/api/v1/checks/{id}", tag = "import",
     params(("id" = String, Path, description = "The check's id")),
     responses((status = 200, body = CheckJob))
@@ -81,7 +81,7 @@ pub(crate) async fn cancel_check(
 /// Lists all files of checks, or all that imports have rejected or left out
 ///
 /// Each line is a JSON object with `path`, `reason` and `said`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post, path = "/api/v1/file-list", tag = "import",
     responses(
         (status = 200, body = String, content_type = "application/x-ndjson"),

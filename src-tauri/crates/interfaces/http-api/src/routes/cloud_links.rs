@@ -47,7 +47,7 @@ pub(super) async fn overview(library: &Library, caller: &Caller) -> Result<Cloud
 }
 
 /// Says how much a link in the cloud would upload
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/cloud-links/estimate",
     tag = "share",
@@ -69,7 +69,7 @@ pub(crate) async fn estimate_cloud_link(
 ///
 /// It shows the photos as they are now, and works while all devices are off. The answer comes once the cloud is known
 /// to allow links. `GET /api/v1/links` has the progress of the upload, and finally the address.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/cloud-links",
     tag = "share",
@@ -103,7 +103,7 @@ pub(crate) async fn create_cloud_link(
 /// Names the bucket for links in the cloud
 ///
 /// Each device needs credentials for it, which `POST /api/v1/backup/prepare` saves. Existing links stay where they are.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     put,
     path = "/api/v1/cloud-links/bucket",
     tag = "share",

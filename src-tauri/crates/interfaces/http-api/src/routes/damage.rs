@@ -19,7 +19,7 @@ use crate::extract;
 ///
 /// These files were photos when Kinfolio imported them. They are not imported again, so their photos keep the good
 /// originals. A file leaves the list when it is repaired or deleted.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/damaged-files",
     tag = "import",
@@ -37,7 +37,7 @@ pub(crate) async fn damaged_files(
 /// Writes the good originals of a folder's damaged files to another folder
 ///
 /// This begins an export. The files get the folders and names that they had. Only for the app's window and `api.sock`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/damaged-files/get-back",
     tag = "import",
@@ -56,7 +56,7 @@ pub(crate) async fn get_good_files_back(
 /// Ends the report about a folder
 ///
 /// Kinfolio follows the folder again if it has stopped. The damaged files stay out of the library.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/damaged-files/dismiss",
     tag = "import",

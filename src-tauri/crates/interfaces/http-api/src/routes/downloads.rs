@@ -51,7 +51,7 @@ impl DownloadPermit for SignedIn {
 }
 
 /// Returns a photo as an export would write it
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/photos/{id}/export",
     tag = "export",
@@ -74,7 +74,7 @@ pub(crate) async fn exported(
 /// Prepares the download of many photos as one ZIP
 ///
 /// Returns its address, which works only with the same credentials and on this device. Fetch it right away.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/downloads",
     tag = "export",
@@ -128,7 +128,7 @@ pub(crate) async fn prepare_download(
 /// Returns a prepared ZIP
 ///
 /// It is made while it is sent. If any photos are missing, its last file lists them.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/downloads/{id}",
     tag = "export",

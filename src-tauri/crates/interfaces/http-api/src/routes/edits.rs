@@ -18,7 +18,7 @@ use crate::extract::{self, Query};
 ///
 /// Up to 100,000 photos change in one block, all or none. A query can select more. They are changed in parts, which
 /// can stop halfway (`partly_changed`). One undo reverts all parts.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/edits",
     params(ShareParams),
@@ -53,7 +53,7 @@ pub(crate) async fn apply(
 ///
 /// Corrects a camera clock that was wrong, for up to 30,000 files. One undo reverts it. Photos of which only the month
 /// or year is known stay as they are, and so do those with only a day, unless the amount is whole days.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/shift",
     params(ShareParams),
@@ -76,7 +76,7 @@ pub(crate) async fn shift(
 /// Permanently deletes their originals on all devices of the household; the records and their histories stay. Only
 /// photos in the trash are purged. If only a photo's last copy is known to be good, its id must also be in
 /// `last_copies`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/purge",
     tag = "photos",
@@ -94,7 +94,7 @@ pub(crate) async fn purge(
 /// Previews the effect of a purge
 ///
 /// Takes the same body as `POST /purge` and changes nothing.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/purge/preview",
     tag = "photos",
@@ -113,7 +113,7 @@ pub(crate) async fn foresee_purge(
 ///
 /// Works like `kinfolio edit Canon.jpg`: a name finds the photos that were imported under exactly that name, never
 /// others that match its words. Changes nothing.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/names",
     tag = "photos",

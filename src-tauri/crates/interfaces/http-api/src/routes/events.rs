@@ -25,8 +25,8 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Where to continue.
 #[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(utoipa::IntoParams))]
-#[cfg_attr(test, into_params(parameter_in = Query))]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub(crate) struct EventsParams {
     /// Begin with `photos` events for everything that has changed after this height.
     #[serde(default)]
@@ -43,7 +43,7 @@ pub(crate) struct EventsParams {
 ///
 /// The id of an event is a height up to which all changes of photos were sent. A client that returns with it in
 /// `Last-Event-ID` or `since` misses no change, but can get one twice.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/events",
     tag = "events",

@@ -22,7 +22,7 @@ use crate::extract::{self, Segment};
 ///
 /// Export routes are available only in the app's window and on the library's socket `api.sock`, because they write to
 /// folders of that machine.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/exports",
     tag = "export",
@@ -42,7 +42,7 @@ pub(crate) async fn exports(
 ///
 /// The files are identical to the originals, unless a photo was edited or `files` asks for JPEG. Each gets a unique
 /// name, and only unchanged copies of an earlier export are replaced.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/exports",
     tag = "export",
@@ -74,7 +74,7 @@ pub(crate) async fn start_export(
 }
 
 /// Returns one export
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/exports/{id}",
     tag = "export",
@@ -91,7 +91,7 @@ pub(crate) async fn export_job(
 }
 
 /// Cancels an export; files already written stay
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/exports/{id}",
     tag = "export",
@@ -112,7 +112,7 @@ pub(crate) async fn cancel_export(
 ///
 /// One record for each photo, with its names, date, place, tags and other details. UTF-8 with a byte order mark, for
 /// spreadsheets.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/photo-list",
     tag = "export",

@@ -10,7 +10,7 @@ use kinfolio_library::fields;
 use crate::extract;
 
 /// Lists the household's custom fields, with counts
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/fields",
     tag = "organise",
@@ -26,7 +26,7 @@ pub(crate) async fn fields(State(library): State<Library>) -> Result<Json<Fields
 }
 
 /// Defines a field
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/fields",
     tag = "organise",
@@ -41,7 +41,7 @@ pub(crate) async fn define_field(
 }
 
 /// Changes the type of a field; existing values stay
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     patch,
     path = "/api/v1/fields/{name}",
     tag = "organise",
@@ -58,7 +58,7 @@ pub(crate) async fn change_field(
 }
 
 /// Removes a field; its values show again if a field with the same name is defined
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/fields/{name}",
     tag = "organise",
@@ -73,7 +73,7 @@ pub(crate) async fn remove_field(
 }
 
 /// Lists the household's saved searches
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/searches",
     tag = "organise",
@@ -88,7 +88,7 @@ pub(crate) async fn searches(State(library): State<Library>) -> Json<Searches> {
 }
 
 /// Saves a search under a name, and replaces an existing one
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/searches",
     tag = "organise",
@@ -106,7 +106,7 @@ pub(crate) async fn save_search(
 }
 
 /// Deletes a saved search
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/searches/{name}",
     tag = "organise",

@@ -33,21 +33,21 @@ const READ_ON_TIME_MAX: Duration = Duration::from_secs(5);
 
 /// The file's name and other details.
 #[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[cfg_attr(test, into_params(parameter_in = Query))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub(crate) struct UploadParams {
     /// The file's name. It is stored only as text and never used as a path. Folders before it are shown. Needed unless
     /// the body is a form.
-    #[cfg_attr(test, param(example = "2019/IMG_0001.JPG"))]
+    #[cfg_attr(feature = "openapi", param(example = "2019/IMG_0001.JPG"))]
     name: Option<String>,
     /// When the file was last modified. Used as the capture time if the file has no better one.
-    #[cfg_attr(test, param(value_type = Option<String>, format = DateTime))]
+    #[cfg_attr(feature = "openapi", param(value_type = Option<String>, format = DateTime))]
     #[serde(default, deserialize_with = "moment")]
     modified: Option<Timestamp>,
     /// The sender's time zone, for example `Europe/Berlin`, for dates in UTC if nothing tells where the file was taken.
     /// The device that receives it uses its own by default.
-    #[cfg_attr(test, param(value_type = Option<String>))]
+    #[cfg_attr(feature = "openapi", param(value_type = Option<String>))]
     #[serde(default, deserialize_with = "zone")]
     zone: Option<TimeZone>,
     /// Comma-separated lengths in bytes of the file's sidecars (XMP, or JSON of Google Takeout about it or its
@@ -55,7 +55,7 @@ pub(crate) struct UploadParams {
     beside: Option<String>,
     /// Sixteen random hex digits, the same for all files that are uploaded together, so that they are undone
     /// together.
-    #[cfg_attr(test, param(value_type = Option<String>))]
+    #[cfg_attr(feature = "openapi", param(value_type = Option<String>))]
     import: Option<ImportId>,
     /// It has no effect, because an upload never changes what a link shows.
     #[serde(default)]
@@ -65,7 +65,7 @@ pub(crate) struct UploadParams {
 
 /// Whether the file is new.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum UploadStatus {
     /// New.
@@ -76,7 +76,7 @@ pub enum UploadStatus {
 
 /// Result of an upload.
 #[derive(Debug, Serialize, Deserialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub(crate) struct Uploaded {
     /// SHA-256 of the bytes, hex.
     id: String,
@@ -108,7 +108,7 @@ pub(crate) struct Uploaded {
     height: u64,
     /// If the body is a form with several files: the results of those after the first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(test, schema(no_recursion))]
+    #[cfg_attr(feature = "openapi", schema(no_recursion))]
     others: Vec<Uploaded>,
 }
 
@@ -140,7 +140,7 @@ impl From<upload::Uploaded> for Uploaded {
 ///
 /// The body is the file, or a form with files. Responds once the bytes are durable and
 /// the record is committed or durably pending.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/files",
     tag = "import",

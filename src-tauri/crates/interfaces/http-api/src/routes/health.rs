@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 /// The result of the health check.
 #[derive(Debug, Serialize, Deserialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub(crate) struct Health {
     /// Always `ok`.
     status: String,
@@ -20,7 +20,7 @@ pub(crate) struct Health {
 }
 
 /// Checks whether the node is running
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/healthz",
     tag = "health",
@@ -37,7 +37,7 @@ pub(crate) async fn healthz() -> Json<Health> {
 /// Checks whether the node should get requests
 ///
 /// It needs no majority for that: without one it still shows photos and accepts changes.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/readyz",
     tag = "health",
@@ -62,7 +62,7 @@ pub(crate) async fn readyz(State(library): State<Library>) -> Result<Json<Health
 }
 
 /// Returns metrics for Prometheus
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/metrics",
     tag = "health",

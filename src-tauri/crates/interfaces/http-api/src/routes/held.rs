@@ -15,9 +15,9 @@ const LIMIT_MAX: u32 = 1_000;
 
 /// Which changes are listed, and how many are described.
 #[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[cfg_attr(test, into_params(parameter_in = Query))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub(crate) struct HeldParams {
     /// From 1 to 1,000. The default is 50.
     limit: Option<u32>,
@@ -32,7 +32,7 @@ pub(crate) struct HeldParams {
 ///
 /// These are the differences between shared albums and what their links have published, and the edits of other
 /// branches that would show a hidden photo.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/held-changes",
     tag = "share",
@@ -54,7 +54,7 @@ pub(crate) async fn list_held(
 /// Shares changes that wait, or leaves them out
 ///
 /// Ids of changes that wait no longer are skipped. Undo does not revert an answer.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/held-changes",
     tag = "share",

@@ -14,7 +14,7 @@ use crate::{App, extract};
 
 /// What unlocks the hidden photos.
 #[derive(Deserialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub(crate) struct UnlockBody {
     /// The household's password, if it has one.
@@ -24,7 +24,7 @@ pub(crate) struct UnlockBody {
 
 /// A key to the hidden photos.
 #[derive(Serialize, Deserialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub(crate) struct HiddenKey {
     /// The value for the parameter `hidden`.
@@ -37,7 +37,7 @@ pub(crate) struct HiddenKey {
 /// answer is 403 with `password_needed` or `wrong_password` if the household has a password and it was not given, and
 /// with `not_for_phones` for the token of a phone. Without a password only the PC itself and `admin` get a key, and
 /// others get `password_not_set`. After a restore they get `locked_after_restore`, until it is set or removed.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/hidden/unlock",
     tag = "photos",
@@ -89,7 +89,7 @@ async fn expect_password(app: &App, client: &Client, given: Option<&str>) -> Res
 }
 
 /// Ends a key to the hidden photos
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/hidden/lock",
     tag = "photos",

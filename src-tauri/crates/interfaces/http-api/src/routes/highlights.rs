@@ -17,29 +17,29 @@ const COUNT_DEFAULT: u32 = 40;
 
 /// Says what to choose from, and how many. Without `q`, `album` and `proposal`, that is the whole library.
 #[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[cfg_attr(test, into_params(parameter_in = Query))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub(crate) struct HighlightParams {
     /// A query, which is read as in an edit.
     q: Option<String>,
     /// The name of an album.
     album: Option<String>,
     /// The id of a proposal of Tidy up.
-    #[cfg_attr(test, param(value_type = Option<String>))]
+    #[cfg_attr(feature = "openapi", param(value_type = Option<String>))]
     proposal: Option<ProposalId>,
     /// Most highlights, 1 to 500; 40 by default.
-    #[cfg_attr(test, param(minimum = 1, maximum = 500))]
+    #[cfg_attr(feature = "openapi", param(minimum = 1, maximum = 500))]
     count: Option<u32>,
     /// What they are for.
-    #[cfg_attr(test, param(inline))]
+    #[cfg_attr(feature = "openapi", param(inline))]
     purpose: Option<PurposeName>,
 }
 
 /// `memory` leaves out what the saved searches find whose names begin with `Not in memories: `. `cover` returns any
 /// photos if none is good.
 #[derive(Clone, Copy, Debug, Deserialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "snake_case")]
 enum PurposeName {
     Memory,
@@ -51,7 +51,7 @@ enum PurposeName {
 /// There is one for each moment, spread over the days, places and people. Black, blurred, archived and hidden photos,
 /// screenshots and documents are left out. The oldest comes first, or they are in the order of their album. `total` is
 /// the number of all photos that they were chosen from.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/highlights",
     tag = "photos",

@@ -32,7 +32,7 @@ use crate::extract::{self, Segment};
 const MINUTES_MAX: u32 = 7 * 24 * 60;
 
 /// Lists the household's devices, including this one
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/devices",
     tag = "household",
@@ -46,7 +46,7 @@ pub(crate) async fn devices(
 }
 
 /// Returns the household's settings
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/household",
     tag = "household",
@@ -69,7 +69,7 @@ pub(crate) async fn settings(
 /// Resolves a setting that devices disagree about
 ///
 /// `GET /api/v1/household` lists these settings under `conflicts`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/household/conflicts",
     tag = "household",
@@ -102,7 +102,7 @@ pub(crate) async fn choose_setting(
 ///
 /// The change applies to all devices once it is in the chain. Over the network, a change of the bucket needs the
 /// token itself: with a browser's cookie the response is `token_needed_again`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     patch,
     path = "/api/v1/household",
     tag = "household",
@@ -152,7 +152,7 @@ pub(crate) async fn change_settings(
 }
 
 /// Changes a device's name, role or address, or which originals it keeps
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     patch,
     path = "/api/v1/devices/{id}",
     tag = "household",
@@ -194,7 +194,7 @@ pub(crate) async fn change_device(
 /// Pauses or limits the copying of photos on this device
 ///
 /// `GET /api/v1/ledger` has the current values under `transfers`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     patch,
     path = "/api/v1/transfers",
     tag = "household",
@@ -212,7 +212,7 @@ pub(crate) async fn change_transfers(
 ///
 /// Its key is refused from that block on. It can join again only as a new device. Its pending changes to photos are
 /// kept, if they are on this device or in the bucket. The tokens that were made on it are revoked.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/devices/{id}",
     tag = "household",
@@ -243,7 +243,7 @@ pub(crate) async fn remove_device(
 ///
 /// These are listed in `bucket.late` of `GET /api/v1/ledger`. Accepting them adds its photos and its work on photos,
 /// and nothing else. Dismissed ones stay in the bucket, and can still be accepted.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/devices/{id}/late-changes",
     tag = "household",
@@ -267,7 +267,7 @@ pub(crate) async fn settle_late_changes(
 /// Recovers the household after a majority of the voters is permanently lost
 ///
 /// Starts a new epoch with this device as its only voter. Refused if a majority can be reached.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/devices/recover",
     tag = "household",
@@ -288,7 +288,7 @@ pub(crate) async fn recover(
 ///
 /// This device gives up its own branch of the history from the point where the two diverge. Its edits that are
 /// missing in the other branch are added there.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/devices/{id}/follow",
     tag = "household",
@@ -307,7 +307,7 @@ pub(crate) async fn follow(
 ///
 /// The invitation can be used once, until it expires or this device stops. Over the network this needs the token
 /// itself: with a browser's cookie the response is `token_needed_again`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/invitations",
     tag = "household",
@@ -358,7 +358,7 @@ pub(crate) async fn invite(
 ///
 /// The request contains the check words that were compared, so that no other device is admitted by mistake. Over the
 /// network this needs the token itself, as inviting does.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/invitations/{id}/let-in",
     tag = "household",
@@ -379,7 +379,7 @@ pub(crate) async fn let_in(
 /// Withdraws an unused invitation
 ///
 /// A device that waits to be admitted is refused.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/invitations/{id}",
     tag = "household",
@@ -395,7 +395,7 @@ pub(crate) async fn withdraw(
 }
 
 /// Lists the invitations that this device created, and their state
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/invitations",
     tag = "household",

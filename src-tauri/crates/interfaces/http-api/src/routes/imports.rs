@@ -19,7 +19,7 @@ use crate::extract::{self, Query, Segment};
 use kinfolio_library::edit::Share;
 
 /// Lists all imports since the node started, and those that wait for a node
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/imports",
     tag = "import",
@@ -41,7 +41,7 @@ pub(crate) async fn list(
 /// Imports files and folders of this machine
 ///
 /// Available only in this process and over the library's own socket.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/imports",
     params(ShareParams),
@@ -95,7 +95,7 @@ pub(crate) async fn start(
 /// Estimates how much room an import needs; imports nothing
 ///
 /// Available only in this process and over the library's own socket.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/import-room",
     tag = "import",
@@ -124,7 +124,7 @@ pub(crate) async fn import_room(
 }
 
 /// Returns one import
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/imports/{id}",
     tag = "import",
@@ -145,7 +145,7 @@ pub(crate) async fn get(
 }
 
 /// Cancels an import; photos already added stay
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/imports/{id}",
     tag = "import",
@@ -165,7 +165,7 @@ pub(crate) async fn cancel(
 /// Cancels every import that waits for a card, disk or folder; photos already added stay
 ///
 /// This includes imports that an earlier process left.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/imports",
     tag = "import",

@@ -17,7 +17,7 @@ use crate::extract::{self, Named, Segment};
 /// Lists the folders whose photos are left in place
 ///
 /// These are the folders of all devices, and those of lost or removed devices for which nobody has answered.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/in-place",
     tag = "import",
@@ -36,7 +36,7 @@ pub(crate) async fn folders_in_place(
 ///
 /// Its files are read there from now on, and new photos are added if it was followed. A folder with less than half of
 /// the files is refused with `too_few_files`. Only for the app's window and `api.sock`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/in-place/{id}/choose",
     tag = "import",
@@ -62,7 +62,7 @@ pub(crate) async fn choose_folder(
 ///
 /// They get the folders and names that they had. The answer comes once the free space is checked, and `to_get_back`
 /// counts the files down. Only for the app's window and `api.sock`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/in-place/{id}/get-back",
     tag = "import",
@@ -87,7 +87,7 @@ pub(crate) async fn get_folder_back(
 /// Gives up a folder, or the files that it lacks
 ///
 /// Their photos stay. A device that keeps originals copies them from the backup into its library.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/in-place/{id}/give-up",
     tag = "import",
@@ -111,7 +111,7 @@ pub(crate) async fn give_folder_up(
 ///
 /// A copy goes only if its file and its copy in the backup are intact right now. The photo is then in the folder and in
 /// the backup, so it is `is:only-copy`. `freeing` is true until all are checked.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/in-place/{id}/free-room",
     tag = "import",

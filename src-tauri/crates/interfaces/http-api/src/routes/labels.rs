@@ -13,7 +13,7 @@ use kinfolio_library::labels;
 use crate::extract::{self, Query};
 
 /// Lists the household's tags, with counts
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/tags",
     tag = "organise",
@@ -29,7 +29,7 @@ pub(crate) async fn tags(
 }
 
 /// Creates a tag without photos
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/tags",
     tag = "organise",
@@ -47,7 +47,7 @@ pub(crate) async fn make_tags(
 }
 
 /// Renames a tag and the tags nested in it, or merges it with another; always a single edit
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     patch,
     path = "/api/v1/tags/{name}",
     tag = "organise",
@@ -63,7 +63,7 @@ pub(crate) async fn rename_tags(
 }
 
 /// Removes a tag and the tags nested in it from all photos; the photos stay
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/tags/{name}",
     tag = "organise",
@@ -78,7 +78,7 @@ pub(crate) async fn remove_tags(
 }
 
 /// Creates an album without photos
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/albums",
     tag = "organise",
@@ -96,7 +96,7 @@ pub(crate) async fn make_albums(
 }
 
 /// Renames an album, or merges it with another; always a single edit
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     patch,
     path = "/api/v1/albums/{name}",
     tag = "organise",
@@ -112,7 +112,7 @@ pub(crate) async fn rename_albums(
 }
 
 /// Removes an album from all photos; the photos stay
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/albums/{name}",
     tag = "organise",
@@ -127,7 +127,7 @@ pub(crate) async fn remove_albums(
 }
 
 /// Lists the household's people, with counts
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/people",
     tag = "organise",
@@ -143,7 +143,7 @@ pub(crate) async fn people(
 }
 
 /// Creates a person without photos
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/people",
     tag = "organise",
@@ -161,7 +161,7 @@ pub(crate) async fn make_people(
 }
 
 /// Renames a person, or merges one with another; always a single edit
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     patch,
     path = "/api/v1/people/{name}",
     tag = "organise",
@@ -177,7 +177,7 @@ pub(crate) async fn rename_people(
 }
 
 /// Removes a person from all photos; the photos stay
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/people/{name}",
     tag = "organise",

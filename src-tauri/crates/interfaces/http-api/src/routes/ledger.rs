@@ -24,7 +24,7 @@ const LIMIT_DEFAULT: u32 = 100;
 const LIMIT_MAX: u32 = 100_000;
 
 /// Returns the status of this device and its chain
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/ledger",
     tag = "ledger",
@@ -35,7 +35,7 @@ pub(crate) async fn status(State(library): State<Library>) -> Result<Json<Ledger
 }
 
 /// Lists blocks, lowest first
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/ledger/blocks",
     tag = "ledger",
@@ -57,7 +57,7 @@ pub(crate) async fn blocks(
 ///
 /// Each call writes one edit. The response follows once a quorum of the voters has stored it durably. If no quorum
 /// can be reached within a second, it follows once this device has stored the edit durably as pending (`state`).
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/ledger/entries",
     tag = "ledger",
@@ -79,7 +79,7 @@ pub(crate) async fn append(
 /// With `edit`: proves that this edit is in the chain of the current tip. With `from`: proves that the block at `to`
 /// (the tip by default) continues the chain of the block at `from`. Both proofs can be checked with only the hashes
 /// of the tips, as in RFC 6962.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/ledger/proof",
     tag = "ledger",
@@ -129,7 +129,7 @@ fn bad(detail: &str) -> Problem {
 }
 
 /// Returns one block with its edits
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/ledger/blocks/{height}",
     tag = "ledger",

@@ -16,7 +16,7 @@ use super::session::grant;
 use crate::extract::{self, Segment};
 
 /// Lists the links to albums, and those in the cloud
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/links",
     tag = "share",
@@ -37,7 +37,7 @@ pub(crate) async fn list_links(
 ///
 /// It publishes the album as it is, and ends with the caller's token. Every device of the household accepts it. Its
 /// address begins with the household's `public_address`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/links",
     tag = "share",
@@ -69,7 +69,7 @@ pub(crate) async fn create_link(
 }
 
 /// Lists the albums whose links show a photo
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/photos/{id}/sharing",
     tag = "share",
@@ -87,7 +87,7 @@ pub(crate) async fn photo_sharing(
 /// Revokes a link
 ///
 /// A link in the cloud works until its files are deleted. If that is not possible at once, it stays in the list.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/links/{id}",
     tag = "share",

@@ -11,7 +11,7 @@ use kinfolio_library::query::{self, ZOOM_MAX};
 use crate::extract::Query;
 
 /// Returns clusters of photos in a part of the map
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/map",
     tag = "photos",
@@ -41,7 +41,7 @@ pub(crate) async fn map(
 /// Lists places where photos were taken, with counts
 ///
 /// Town, region and country, with the names of GeoNames (CC BY 4.0).
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/places",
     tag = "organise",
@@ -53,7 +53,7 @@ pub(crate) async fn places(State(library): State<Library>) -> Result<Json<Places
 }
 
 /// Lists cameras that took photos, with counts
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/cameras",
     tag = "organise",

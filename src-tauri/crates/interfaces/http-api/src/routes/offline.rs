@@ -16,7 +16,7 @@ const CACHING: &str = "no-store";
 /// Lists the months and albums with tags that change with them
 ///
 /// A client that keeps a copy sends the `ETag` in `If-None-Match`, and fetches the parts whose tags have changed.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/offline",
     tag = "phones",

@@ -13,7 +13,7 @@ use crate::extract::Query;
 ///
 /// A backup can be older than a revocation, so they wait on all devices until a person resumes them. `access_paused`
 /// in `GET /api/v1/ledger` says whether there are any.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/backup/paused-access",
     tag = "household",
@@ -37,7 +37,7 @@ pub(crate) struct ResumeParameters {
 ///
 /// `GET /api/v1/backup/paused-access` lists them. After a restore with a gap, this also applies the settings from
 /// behind the gap.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/backup/resume-access",
     tag = "household",

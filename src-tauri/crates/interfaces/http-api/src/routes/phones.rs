@@ -50,7 +50,7 @@ fn addresses(library: &Library) -> Vec<PhoneAddress> {
 }
 
 /// Lists the household's phones
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/phones",
     tag = "phones",
@@ -98,7 +98,7 @@ pub(crate) async fn list_phones(State(library): State<Library>) -> Result<Json<P
 /// Allows or refuses phones on all devices
 ///
 /// While they are allowed, each device listens for them on a port of its own, and answers WebDAV and Immich's protocol.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     patch,
     path = "/api/v1/phones",
     tag = "phones",
@@ -136,7 +136,7 @@ async fn wait_for_listener(library: &Library, is_open: bool) {
 }
 
 /// Connects a phone
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/phones",
     tag = "phones",
@@ -185,7 +185,7 @@ fn sender(library: &Library, caller: &Caller) -> Result<Sender, PhoneError> {
 /// Says which phone this token is, and where it can upload
 ///
 /// On the port for phones, a token with the scope `family` also gets a cookie that opens the app at every device.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/phone",
     tag = "phones",
@@ -210,7 +210,7 @@ pub(crate) async fn this_phone(
 }
 
 /// Says which files need not be sent
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/phone/known",
     tag = "phones",
@@ -234,7 +234,7 @@ pub(crate) async fn known_photos(
 }
 
 /// Says which of these photos are safe
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/phone/safety",
     tag = "phones",
@@ -252,7 +252,7 @@ pub(crate) async fn safe_photos(
 }
 
 /// Says how safe the uploads of this token are
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/phone/safety",
     tag = "phones",
@@ -271,7 +271,7 @@ pub(crate) async fn own_safety(
 }
 
 /// Lists what this token has uploaded as a phone, by WebDAV or by Immich's protocol
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/phone/uploads",
     tag = "phones",

@@ -33,7 +33,7 @@ pub(super) const ASK_AGAIN: &str = "private, no-cache";
 /// Returns a photo's record
 ///
 /// Its `ETag` is for `If-Match` of a change. Only an admin gets the name and the details of a purged photo.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/photos/{id}",
     tag = "photos",
@@ -89,7 +89,7 @@ async fn current(library: &Library, caller: &Caller, id: FileHash) -> Result<Pho
 ///
 /// `If-Match` is compared with the record as this device shows it. Changes on other devices that it does not know yet
 /// become conflicts, as without it.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     patch,
     path = "/api/v1/photos/{id}",
     tag = "photos",
@@ -137,7 +137,7 @@ pub(crate) async fn change(
 }
 
 /// Lists every edit of a photo
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/photos/{id}/history",
     tag = "photos",
@@ -171,7 +171,7 @@ pub(crate) async fn history(
 ///
 /// For programs that read a sidecar beside the original. It contains tags, albums, people, caption, rating, place,
 /// time and fields, and everything else that was in the sidecar with which the photo was imported.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/photos/{id}/sidecar",
     tag = "photos",
@@ -197,7 +197,7 @@ pub(crate) async fn sidecar(
 ///
 /// The bytes are identical to the imported file. If that is lost, another version of it is sent, whose id is in the
 /// `ETag`. Range requests are supported.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/photos/{id}/original",
     tag = "photos",
@@ -253,7 +253,7 @@ pub(super) async fn whole_file(
 ///
 /// Only for photos that have it in their own file. The video of a Live Photo is a file with an id of its own. Range
 /// requests are supported. `/photos/{id}/video` returns a version that every browser plays.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/photos/{id}/motion",
     tag = "photos",

@@ -23,9 +23,9 @@ const JPEG: &str = "image/jpeg";
 
 /// Selects the preview.
 #[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[cfg_attr(test, into_params(parameter_in = Query))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub(crate) struct ThumbnailParams {
     /// Longest edge in px: 256 (the default) or 1080.
     #[serde(default)]
@@ -45,9 +45,9 @@ pub(crate) struct ThumbnailParams {
 
 /// Selects the size and the adjustments.
 #[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[cfg_attr(test, into_params(parameter_in = Query))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub(crate) struct PictureParams {
     /// The pixels that a screen needs on the longest edge. The picture can have more. By default it has all.
     #[serde(default)]
@@ -72,7 +72,7 @@ fn tag_of(adjustments: Adjustments) -> String {
 }
 
 /// Returns a photo's preview, upright and as it was edited
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/photos/{id}/thumbnail",
     tag = "photos",
@@ -133,7 +133,7 @@ pub(crate) async fn thumbnail(
 /// Returns a photo as JPEG at full size, upright and as it was edited
 ///
 /// For edited photos, and for originals that a browser does not show, such as HEIC. Very large photos are reduced.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/photos/{id}/picture",
     tag = "photos",
@@ -169,7 +169,7 @@ pub(crate) async fn picture(
 /// Suggests a tone that improves a photo
 ///
 /// Changes nothing. To apply it, send it as `tone` in the photo's `adjustments`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/photos/{id}/improvement",
     tag = "photos",
@@ -186,7 +186,7 @@ pub(crate) async fn improvement(
 /// Suggests levels that restore faded colours
 ///
 /// Changes nothing. To apply them, send them as `channels` in the photo's `adjustments`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/photos/{id}/restoration",
     tag = "photos",
@@ -203,7 +203,7 @@ pub(crate) async fn restoration(
 /// Rotates many photos
 ///
 /// Their other adjustments stay. Videos and other files are not rotated. One undo reverts it.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/rotate",
     params(ShareParams),

@@ -14,7 +14,7 @@ use crate::extract::{self, Segment};
 /// Lists the countries, regions and towns with photos
 ///
 /// Files that belong together are one photo.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/place-tree",
     tag = "organise",
@@ -28,7 +28,7 @@ pub(crate) async fn place_tree(State(library): State<Library>) -> Result<Json<Pl
 /// Lists the smart albums that a change of place names concerns
 ///
 /// Set an album's search again to agree. It then leaves this list, and its links show the photos that have waited.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/place-reviews",
     tag = "organise",
@@ -42,7 +42,7 @@ pub(crate) async fn place_reviews(
 }
 
 /// Lists the household's own places
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/own-places",
     tag = "organise",
@@ -54,7 +54,7 @@ pub(crate) async fn own_places(State(library): State<Library>) -> Result<Json<Ow
 }
 
 /// Lists the spots with many photos that have no own name yet
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/place-offers",
     tag = "organise",
@@ -70,7 +70,7 @@ pub(crate) async fn place_offers(
 /// Names a spot
 ///
 /// All photos within the radius get the name, later ones too. One undo reverts it.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/own-places",
     tag = "organise",
@@ -84,7 +84,7 @@ pub(crate) async fn add_own_place(
 }
 
 /// Renames, moves or resizes an own place
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     patch,
     path = "/api/v1/own-places/{name}",
     tag = "organise",
@@ -100,7 +100,7 @@ pub(crate) async fn change_own_place(
 }
 
 /// Removes an own place
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/own-places/{name}",
     tag = "organise",

@@ -10,7 +10,7 @@ use crate::extract;
 /// Continues work on the battery or on a metered network
 ///
 /// This lasts as long as the condition does, or until a restart. `GET /api/v1/ledger` says under `power` what waits.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/power/continue",
     tag = "household",

@@ -24,7 +24,7 @@ use crate::extract::{self, Query, Segment};
 const FACES_DEFAULT: u32 = 200;
 
 /// Lists the people with names, and the groups of faces that have none yet
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/face-groups",
     tag = "organise",
@@ -38,7 +38,7 @@ pub(crate) async fn face_groups(
 }
 
 /// Lists the faces of a group
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/face-groups/{id}",
     tag = "organise",
@@ -67,7 +67,7 @@ pub(crate) async fn face_group(
 /// Names, merges, splits, rejects or hides faces, or chooses a cover
 ///
 /// One undo reverts it.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/face-decisions",
     tag = "organise",
@@ -88,7 +88,7 @@ pub(crate) async fn decide_faces(
 }
 
 /// Returns a square picture of a face
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/photos/{id}/face",
     tag = "photos",
@@ -111,7 +111,7 @@ pub(crate) async fn face(
 }
 
 /// Lists the known birthdays
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/birthdays",
     tag = "organise",
@@ -129,7 +129,7 @@ pub(crate) async fn birthdays(State(library): State<Library>) -> Result<Json<Bir
 }
 
 /// Sets or removes a person's birthday
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     put,
     path = "/api/v1/people/{name}/birthday",
     tag = "organise",
@@ -146,7 +146,7 @@ pub(crate) async fn set_birthday(
 }
 
 /// Says how many photos are analysed, and what is missing for that
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/recognition",
     tag = "organise",
@@ -172,7 +172,7 @@ pub(crate) async fn recognition_status(
 /// Downloads the models that this device lacks
 ///
 /// This is the consent to ask their publishers' servers. It holds across restarts until the models have arrived.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/recognition/download",
     tag = "organise",
@@ -186,7 +186,7 @@ pub(crate) async fn download_models(
 }
 
 /// Stops downloading models, also from other devices, and deletes what is incomplete
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/recognition/download",
     tag = "organise",
@@ -202,7 +202,7 @@ pub(crate) async fn stop_model_download(
 /// Switches the recognition of faces, things or text on or off for the household
 ///
 /// Every device deletes what it has found for a kind that is off. Names stay.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     patch,
     path = "/api/v1/recognition",
     tag = "organise",

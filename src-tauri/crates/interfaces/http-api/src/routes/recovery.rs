@@ -24,7 +24,7 @@ const ELSEWHERE: &str = "the recovery key is not available over the network: ope
 ///
 /// Available only in the app's window and on the library's socket `api.sock`, because the key and the bucket together
 /// give access to everything.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/household/recovery-key",
     tag = "household",
@@ -49,7 +49,7 @@ fn shown(key: &RecoveryKey) -> Result<Json<RecoveryKeyBody>, Problem> {
 /// Writes the recovery key to a file
 ///
 /// Only for the app's own window, which can select paths.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/household/recovery-key/file",
     tag = "household",
@@ -72,7 +72,7 @@ pub(crate) async fn save(
 /// Returns the recovery key that would replace the current one
 ///
 /// Changes nothing. The key stays the same until a device joins or leaves. Only in the app's window and on `api.sock`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/household/recovery-key/next",
     tag = "household",
@@ -90,7 +90,7 @@ pub(crate) async fn next_key(
 ///
 /// Call this only after a person has saved the next key: from now on a restore needs it. Only in the app's window and
 /// on `api.sock`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     put,
     path = "/api/v1/household/recovery-key",
     tag = "household",
@@ -108,7 +108,7 @@ pub(crate) async fn replace_key(
 }
 
 /// Returns what is left to do after a device was stolen
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/household/theft",
     tag = "household",
@@ -125,7 +125,7 @@ pub(crate) async fn theft_steps(
 /// Closes the list of steps after a theft
 ///
 /// Refused until the recovery key and the password are replaced.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/household/theft",
     tag = "household",

@@ -11,7 +11,7 @@ use kinfolio_library::{Library, LibraryError};
 ///
 /// Reads all that a restore needs, with a sample of the originals, and writes again what is missing or damaged. That
 /// can take minutes. `bucket.rehearsed_at` in `GET /api/v1/ledger` says when it last succeeded.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/backup/rehearsal",
     tag = "household",

@@ -17,7 +17,7 @@ use crate::extract::Query;
 pub(super) const LIMIT_DEFAULT: u32 = 100;
 
 /// Searches for photos
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/search",
     tag = "photos",
@@ -81,7 +81,7 @@ pub(crate) async fn search(
 }
 
 /// Suggests searches for the start of a word
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/suggestions",
     tag = "photos",

@@ -26,7 +26,7 @@ const ADDRESS_BYTES_MAX: usize = 300;
 /// Signs in
 ///
 /// Sets a cookie for the web UI that is valid for 30 days, or until its token or password is no longer valid.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/session",
     tag = "session",
@@ -120,7 +120,7 @@ pub(super) fn count_attempt(app: &App, client: &Client, what: &str) -> Result<u3
 }
 
 /// Returns what the caller may do
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/session",
     tag = "session",
@@ -145,7 +145,7 @@ pub(crate) async fn session(
 /// Signs out
 ///
 /// Ends the session in the request's cookie, if there is one. A copy of the cookie no longer works either.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/session",
     tag = "session",
@@ -164,7 +164,7 @@ pub(crate) async fn sign_out(
 }
 
 /// Signs out all browsers that use this device
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/sessions",
     tag = "session",
@@ -178,7 +178,7 @@ pub(crate) async fn sign_out_all(State(library): State<Library>) -> Result<Statu
 /// Creates a code that signs in another browser
 ///
 /// It works once, for five minutes, on this device. The other browser gets the caller's scope, but at most `edit`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/session/codes",
     tag = "session",

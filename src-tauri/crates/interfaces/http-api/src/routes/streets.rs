@@ -19,7 +19,7 @@ use crate::extract::{self, Query, Segment, Segments};
 
 /// The street maps on this device.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub(crate) struct StreetMaps {
     /// By name.
     maps: Vec<StreetMapBody>,
@@ -27,7 +27,7 @@ pub(crate) struct StreetMaps {
 
 /// A street map of a region.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub(crate) struct StreetMapBody {
     /// The name of its file.
     name: String,
@@ -52,7 +52,7 @@ impl From<StreetMap> for StreetMapBody {
 }
 
 /// Lists the street maps on this device
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/streets",
     tag = "photos",
@@ -67,9 +67,9 @@ pub(crate) async fn street_maps(
 
 /// Where a street map comes from.
 #[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[cfg_attr(test, into_params(parameter_in = Query))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub(crate) struct SourceParams {
     /// A file on this machine to copy instead of the body. Only for the app's window and the socket `api.sock`.
     path: Option<String>,
@@ -78,7 +78,7 @@ pub(crate) struct SourceParams {
 /// Adds a street map
 ///
 /// The body is a `PMTiles` file of version 3 with vector tiles. It replaces a map with the same name.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     put,
     path = "/api/v1/streets/{name}",
     tag = "photos",
@@ -111,7 +111,7 @@ pub(crate) async fn add_street_map(
 }
 
 /// Removes a street map
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/streets/{name}",
     tag = "photos",
@@ -127,7 +127,7 @@ pub(crate) async fn remove_street_map(
 }
 
 /// Returns a tile of a street map
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/streets/{name}/{zoom}/{x}/{y}",
     tag = "photos",
@@ -164,7 +164,7 @@ fn tile_response(tile: Option<Vec<u8>>) -> Response {
 
 /// The server from which this device fetches streets.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub(crate) struct StreetServer {
     /// Whether an admin has agreed. No request is sent to it before.
     agreed: bool,
@@ -192,20 +192,20 @@ impl From<MapServer> for StreetServer {
 
 /// Whether to use a map server, and which.
 #[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub(crate) struct StreetServerChange {
     /// Whether it may be asked. It then learns which areas are looked at.
     agreed: bool,
     /// The address of its `TileJSON`, or `null` for that of `OpenFreeMap`. Without this field, the address stays.
     #[serde(default, deserialize_with = "kinfolio_api_types::change::present")]
-    #[cfg_attr(test, schema(value_type = Option<String>))]
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<String>))]
     #[expect(clippy::option_option, reason = "a missing field differs from `null`")]
     address: Option<Option<String>>,
 }
 
 /// Describes the map server of this device
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/street-server",
     tag = "photos",
@@ -228,7 +228,7 @@ pub(crate) async fn street_server(
 /// Agrees to use a map server, or ends that
 ///
 /// A change deletes the tiles that were fetched.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     put,
     path = "/api/v1/street-server",
     tag = "photos",
@@ -253,7 +253,7 @@ pub(crate) async fn change_street_server(
 /// Returns a tile of the map server
 ///
 /// A tile that was fetched before also works offline.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/street-server/{zoom}/{x}/{y}",
     tag = "photos",

@@ -9,7 +9,7 @@ use kinfolio_library::{Library, backup, household_tasks, withheld};
 /// Lists tasks that only one device does for the household
 ///
 /// Returns who does them and until when, and the state of the household's bucket.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/tasks",
     tag = "tasks",

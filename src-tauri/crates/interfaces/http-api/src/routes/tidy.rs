@@ -16,14 +16,14 @@ use crate::extract::{self, Query};
 
 /// Selects proposals.
 #[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[cfg_attr(test, into_params(parameter_in = Query))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub(crate) struct TidyParams {
     /// Only this card.
     card: Option<CardName>,
     /// Only the proposal with this id.
-    #[cfg_attr(test, param(value_type = Option<String>))]
+    #[cfg_attr(feature = "openapi", param(value_type = Option<String>))]
     proposal: Option<ProposalId>,
     /// Most proposals of each card; 50 by default.
     limit: Option<u32>,
@@ -36,7 +36,7 @@ pub(crate) struct TidyParams {
 /// Lists proposals for sorting the library
 ///
 /// They are the same on all devices, and never include hidden photos. This changes nothing.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/tidy",
     tag = "organise",
@@ -70,24 +70,24 @@ pub(crate) async fn proposals(
 
 /// Names proposed trips, and the days that a person gives them.
 #[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[cfg_attr(test, into_params(parameter_in = Query))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub(crate) struct TripParams {
     /// The ids of proposals of the card `trips`, separated by commas.
     proposals: String,
     /// The first day, such as `2024-07-03`.
-    #[cfg_attr(test, param(value_type = Option<String>))]
+    #[cfg_attr(feature = "openapi", param(value_type = Option<String>))]
     first_day: Option<TripDay>,
     /// The last day.
-    #[cfg_attr(test, param(value_type = Option<String>))]
+    #[cfg_attr(feature = "openapi", param(value_type = Option<String>))]
     last_day: Option<TripDay>,
 }
 
 /// Shows a proposed trip with other days, or joined with others
 ///
 /// It has all photos that an answer with the same values would put into the album. This changes nothing.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/tidy/trip",
     tag = "organise",
@@ -121,7 +121,7 @@ pub(crate) async fn corrected_trip(
 ///
 /// One undo reverts it. If one of the named proposals has changed, nothing happens and the answer is 409
 /// `proposals_changed`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/tidy",
     tag = "organise",
@@ -141,9 +141,9 @@ pub(crate) async fn answer_proposals(
 
 /// Names a folder.
 #[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[cfg_attr(test, into_params(parameter_in = Query))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub(crate) struct PathParams {
     /// The path of a folder. Without it, those that were imported are listed.
     #[serde(default)]
@@ -151,7 +151,7 @@ pub(crate) struct PathParams {
 }
 
 /// Lists the folders in which photos were found, one level at a time
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/folders",
     tag = "organise",

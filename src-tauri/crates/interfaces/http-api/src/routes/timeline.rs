@@ -14,7 +14,7 @@ use crate::extract::{Query, Segment};
 use crate::routes::search::bounded;
 
 /// Returns the number of photos by month
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/timeline",
     tag = "photos",
@@ -47,7 +47,7 @@ pub(crate) async fn months(
 }
 
 /// Lists the photos that have only the time of their file
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/timeline/undated",
     tag = "photos",
@@ -85,7 +85,7 @@ fn part(month: YearMonth, params: &MonthParams) -> Result<MonthPart, Problem> {
 /// Lists photos of one month
 ///
 /// A burst that continues outside the selected part counts as a burst only if the part inside is one by itself.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/timeline/{month}",
     tag = "photos",
@@ -115,7 +115,7 @@ pub(crate) async fn month(
 /// Returns the main places of the days in one month
 ///
 /// `from` and `limit` restrict the result to some of its photos.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/timeline/{month}/days",
     tag = "photos",

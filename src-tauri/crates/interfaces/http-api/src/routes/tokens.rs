@@ -18,7 +18,7 @@ use kinfolio_library::catalog::Span;
 use crate::extract::{self, Segment};
 
 /// Lists the household's named tokens
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/tokens",
     tag = "access",
@@ -32,7 +32,7 @@ pub(crate) async fn list_tokens(State(library): State<Library>) -> Result<Json<T
 /// Creates a named token
 ///
 /// This device accepts it at once. The others do when a majority has recorded it.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/tokens",
     tag = "access",
@@ -59,7 +59,7 @@ pub(crate) async fn create_token(
 /// Revokes a named token
 ///
 /// This device refuses it at once. The others do when a majority has recorded that.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/tokens/{name}",
     tag = "access",
@@ -78,7 +78,7 @@ pub(crate) async fn revoke_token(
 /// Replaces this device's admin token
 ///
 /// The old one stops working at once, and all browsers that use this device are signed out.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/admin-token",
     tag = "access",
@@ -103,7 +103,7 @@ pub(crate) async fn renew_admin_token(
 ///
 /// People who sign in with it have the scope `edit`. Browsers that signed in with the earlier one are signed out. A
 /// password that a stolen device may know is refused with `stolen_password`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     put,
     path = "/api/v1/household/password",
     tag = "access",
@@ -123,7 +123,7 @@ pub(crate) async fn set_password(
 }
 
 /// Removes the household's password
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/household/password",
     tag = "access",
@@ -139,7 +139,7 @@ pub(crate) async fn remove_password(State(library): State<Library>) -> Result<St
 ///
 /// A browser or program that trusts it can use HTTPS with every device of the household. Each device has its key. A
 /// program that ignores its name constraints, as some Android apps do, accepts that key for any site.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/kinfolio-ca.crt",
     tag = "access",
@@ -155,7 +155,7 @@ pub(crate) async fn root_certificate(State(library): State<Library>) -> Result<R
 /// Replaces the household's root certificate
 ///
 /// For when a device that knows its key is in other hands. Browsers have to install the new one and remove the old one.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/household/certificate",
     tag = "access",

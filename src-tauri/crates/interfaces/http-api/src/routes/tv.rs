@@ -49,7 +49,7 @@ async fn described(library: &Library, status: Status) -> Result<Json<TvStatus>, 
 /// Gives a TV a code to show
 ///
 /// Sets a cookie for the other routes of a TV. The code can be entered for five minutes, at this device.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/tv",
     tag = "share",
@@ -65,7 +65,7 @@ pub(crate) async fn tv_code(
 }
 
 /// Tells a TV what it plays
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/tv",
     tag = "share",
@@ -81,7 +81,7 @@ pub(crate) async fn tv_status(
 /// Returns a photo or video that a TV plays
 ///
 /// It is the picture for a whole screen or the video that the visitor of a link gets.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/tv/photos/{id}",
     tag = "share",
@@ -116,7 +116,7 @@ pub(crate) async fn tv_photo(
 }
 
 /// Lists what the TVs at this device play
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/tv-shows",
     tag = "share",
@@ -136,7 +136,7 @@ pub(crate) async fn tv_shows(State(library): State<Library>) -> Json<TvShows> {
 ///
 /// The TV can see these photos for six hours, or until the caller's credentials end. Wrong codes count as wrong
 /// passwords do.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/tv-shows",
     tag = "share",
@@ -165,7 +165,7 @@ pub(crate) async fn play_on_tv(
 }
 
 /// Ends what a TV plays
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/tv-shows/{id}",
     tag = "share",

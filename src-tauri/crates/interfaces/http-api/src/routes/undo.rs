@@ -16,7 +16,7 @@ use crate::hidden::unless_locked;
 /// The action is a change of any number of photos, or an import, whose photos move to the trash. Fields of photos
 /// that have changed since stay as they are. A repeated request undoes the action before; `nothing_to_undo` (409) if
 /// there is none.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/undo",
     tag = "photos",
@@ -44,7 +44,7 @@ fn described(undone: undo::Undone, caller: &Caller) -> Json<UndoDone> {
 ///
 /// `undone` counts the photos on which it was repeated. Photos that other devices have changed since stay as they are.
 /// `nothing_to_redo` (409) after any other action of this device, and after a restart.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/redo",
     tag = "photos",
@@ -66,7 +66,7 @@ pub(crate) async fn redo(
 ///
 /// Also returns how many photos could not be opened afterwards because their originals are gone. Changes nothing;
 /// `nothing_to_undo` (409) if there is nothing to undo.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/undo",
     tag = "photos",

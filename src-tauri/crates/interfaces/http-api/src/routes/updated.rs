@@ -15,7 +15,7 @@ use super::watched::FolderParams;
 use crate::extract::{self, Query};
 
 /// Lists the folders that this device keeps up to date
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/exports/folders",
     tag = "export",
@@ -35,7 +35,7 @@ pub(crate) async fn updated_folders(
 ///
 /// It gets the originals of all photos that are neither hidden nor in the trash, with sidecars. Only files that this
 /// device or a former one of the household wrote, and that nobody has changed since, are ever replaced or deleted.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/exports/folders",
     tag = "export",
@@ -59,7 +59,7 @@ pub(crate) async fn keep_updated(
 }
 
 /// Stops keeping a folder up to date; its files stay
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/exports/folders",
     tag = "export",

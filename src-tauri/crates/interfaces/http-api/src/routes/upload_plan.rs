@@ -18,7 +18,7 @@ use crate::extract::Json;
 
 /// The files that a client has.
 #[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(deny_unknown_fields)]
 pub(crate) struct UploadPaths {
     /// Their paths, with `/` between folders. They are only compared, never opened.
@@ -27,7 +27,7 @@ pub(crate) struct UploadPaths {
 
 /// The files to upload.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub(crate) struct UploadPlan {
     /// In the order of the paths.
     uploads: Vec<PlannedUpload>,
@@ -42,7 +42,7 @@ pub(crate) struct UploadPlan {
 
 /// A file and its sidecars, as positions in `paths` from 0.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub(crate) struct PlannedUpload {
     /// The file.
     file: usize,
@@ -58,7 +58,7 @@ pub(crate) struct PlannedUpload {
 ///
 /// Applies the rules of imports to the names of the files: leaves out trashes and caches of other programs, and finds
 /// the sidecars of each file for `beside` of `POST /api/v1/files`. Changes nothing.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/upload-plan",
     tag = "import",
@@ -84,7 +84,7 @@ pub(crate) async fn plan_uploads(
 
 /// What an export says about the files of a folder.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub(crate) struct UploadDetails {
     /// Only the files that it knows, in the order of the paths.
     files: Vec<FileDetails>,
@@ -92,7 +92,7 @@ pub(crate) struct UploadDetails {
 
 /// What an export says about one file.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub(crate) struct FileDetails {
     /// Its position in the paths, from 0.
     file: usize,
@@ -119,7 +119,7 @@ impl From<DroppedDetails> for FileDetails {
 ///
 /// The first file of the form is the body that `POST /api/v1/upload-plan` got. The others are the `lists` of that plan,
 /// each with its position as its name. Changes nothing.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/upload-details",
     tag = "import",

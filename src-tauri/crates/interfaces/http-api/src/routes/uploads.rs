@@ -36,7 +36,7 @@ const PIECE_TYPE: &str = "application/offset+octet-stream";
 
 /// How far an upload is.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub(crate) struct UploadProgress {
     /// The size of the file in bytes.
     length: u64,
@@ -47,7 +47,7 @@ pub(crate) struct UploadProgress {
 }
 
 /// Says what the server supports of tus
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     options,
     path = "/api/v1/uploads",
     tag = "import",
@@ -70,7 +70,7 @@ pub(crate) async fn upload_options(State(library): State<Library>) -> Response {
 /// Begins a resumable upload
 ///
 /// Follows tus 1.0. An upload is deleted a day after its last change.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/uploads",
     tag = "import",
@@ -119,7 +119,7 @@ pub(crate) async fn create_upload(
 /// Returns how far an upload is
 ///
 /// `HEAD` returns the same in `Upload-Offset` and `Upload-Length`. A request that still sends bytes is stopped.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/uploads/{id}",
     tag = "import",
@@ -152,7 +152,7 @@ pub(crate) async fn upload_progress(
 /// Adds bytes to an upload
 ///
 /// With the last byte, the file is stored as by `POST /files`, and `Kinfolio-Photo` has the photo's id.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     patch,
     path = "/api/v1/uploads/{id}",
     tag = "import",
@@ -201,7 +201,7 @@ pub(crate) async fn continue_upload(
 }
 
 /// Cancels an upload
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/uploads/{id}",
     tag = "import",
@@ -219,7 +219,7 @@ pub(crate) async fn cancel_upload(
 /// Does what `X-HTTP-Method-Override` says
 ///
 /// For clients that cannot send `PATCH` or `DELETE`. The other headers and the body are as for these.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/uploads/{id}",
     tag = "import",

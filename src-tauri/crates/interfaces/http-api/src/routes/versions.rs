@@ -14,7 +14,7 @@ use crate::extract::{self, Query, Segment};
 /// Lists the versions of a photo
 ///
 /// A photo gets a version each time that another program changes its file.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/photos/{id}/versions",
     tag = "photos",
@@ -35,7 +35,7 @@ pub(crate) async fn list_versions(
 ///
 /// No file is changed or deleted, and undo takes it back. A link that shows the photo would show another picture then,
 /// so `share` is `ask` by default.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/photos/{id}/versions",
     tag = "photos",

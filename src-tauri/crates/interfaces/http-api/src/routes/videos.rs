@@ -27,7 +27,7 @@ const MP4: &str = "video/mp4";
 
 /// Whether a video can be played in a browser.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum VideoState {
     /// It is finished: players can jump in it.
@@ -38,19 +38,19 @@ pub enum VideoState {
 
 /// The state of a converted video.
 #[derive(Debug, Serialize, Deserialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub(crate) struct Prepared {
     /// Whether it is finished.
     state: VideoState,
     /// While it is being converted: the share that is done, from 0 to 1. Absent if the video's length is unknown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(test, schema(nullable = false))]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
     progress: Option<f64>,
 }
 
 /// Whether browsers play the sound of a video's original.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum SoundKind {
     /// It has no sound, or none that can be converted.
@@ -63,7 +63,7 @@ pub(crate) enum SoundKind {
 
 /// The sound of a video.
 #[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub(crate) struct VideoSound {
     /// Whether browsers play it.
     sound: SoundKind,
@@ -73,7 +73,7 @@ pub(crate) struct VideoSound {
 ///
 /// A browser that knows only the picture's codec plays the original in silence, and reports no error. If the sound is
 /// `rare`, play `/photos/{id}/video` instead.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/photos/{id}/sound",
     tag = "photos",
@@ -96,7 +96,7 @@ pub(crate) async fn sound(
 ///
 /// For videos whose original a browser does not play, such as HEVC, AVI or WMV. Responds as soon as the beginning can
 /// be played. Repeat the request to learn whether the rest is finished.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/photos/{id}/video",
     tag = "photos",
@@ -121,7 +121,7 @@ pub(crate) async fn prepare(
 ///
 /// An MP4 file with H.264 and AAC, 1080p at most. It is converted when it is requested for the first time. Until it is
 /// finished, it is streamed from its beginning. Then range requests are supported.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/photos/{id}/video",
     tag = "photos",

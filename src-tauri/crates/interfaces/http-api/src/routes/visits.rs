@@ -35,7 +35,7 @@ use crate::extract::{self, Query, Segment, Segments};
 /// Opens a link
 ///
 /// Sets a cookie for the other routes of this link. `link_password` (403) if its password is missing or wrong.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/visits",
     tag = "share",
@@ -108,7 +108,7 @@ fn resume(
 }
 
 /// Lists the photos of a shared album
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/visits/{link}/photos",
     tag = "share",
@@ -134,7 +134,7 @@ pub(crate) async fn shared_photos(
 
 /// A version of a shared photo.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
-#[cfg_attr(test, derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum Version {
     /// The preview of 256 px.
@@ -149,17 +149,17 @@ pub(crate) enum Version {
 
 /// Selects the version.
 #[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[cfg_attr(test, into_params(parameter_in = Query))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub(crate) struct VersionParams {
     /// Which one.
-    #[cfg_attr(test, param(inline))]
+    #[cfg_attr(feature = "openapi", param(inline))]
     version: Version,
 }
 
 /// Returns a photo or video of a shared album
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/visits/{link}/photos/{id}",
     tag = "share",
@@ -251,7 +251,7 @@ async fn version_of(
 /// Returns all photos and videos of a shared album as one ZIP
 ///
 /// It has the same files as the single downloads. If any are missing, its last file lists them.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/visits/{link}/download",
     tag = "share",
@@ -272,16 +272,16 @@ pub(crate) async fn shared_download(
 
 /// Names a guest's file.
 #[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[cfg_attr(test, into_params(parameter_in = Query))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub(crate) struct GuestParams {
     /// The file's name.
     name: String,
 }
 
 /// Adds a guest's photo or video to a shared album
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/visits/{link}/files",
     tag = "share",

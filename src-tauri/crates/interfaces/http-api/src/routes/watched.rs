@@ -21,7 +21,7 @@ use crate::extract::{self, Query};
 pub(super) const ONLY_HERE: &str = "only the machine that holds the library can name its folders: use its window, or the command there";
 
 /// Lists the folders that this device watches
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/watched",
     tag = "import",
@@ -41,7 +41,7 @@ pub(crate) async fn watched_folders(
 /// Watches a folder of this machine
 ///
 /// The photos and videos that are in it or appear there are imported. Only for the app's window and `api.sock`.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/watched",
     tag = "import",
@@ -74,16 +74,16 @@ pub(crate) async fn watch(
 
 /// Names a folder of this device.
 #[derive(Debug, Deserialize)]
-#[cfg_attr(test, derive(utoipa::IntoParams))]
+#[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[serde(deny_unknown_fields)]
-#[cfg_attr(test, into_params(parameter_in = Query))]
+#[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
 pub(crate) struct FolderParams {
     /// Its absolute path.
     pub(super) path: String,
 }
 
 /// Stops watching a folder; its photos stay
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/watched",
     tag = "import",
@@ -103,7 +103,7 @@ pub(crate) async fn unwatch(
 }
 
 /// Lists the cards and cameras that are plugged into this machine and not watched
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/cards",
     tag = "import",
@@ -131,7 +131,7 @@ pub(crate) async fn cards(
 /// Lists the photos whose files in place were deleted
 ///
 /// Each is listed until `POST /api/v1/deleted-files` answers for it.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/deleted-files",
     tag = "import",
@@ -149,7 +149,7 @@ pub(crate) async fn list_deleted_files(
 /// Moves photos whose files in place were deleted to the trash, or keeps them
 ///
 /// Returns those that still have no answer.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/deleted-files",
     tag = "import",

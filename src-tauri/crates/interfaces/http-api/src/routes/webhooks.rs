@@ -12,7 +12,7 @@ use kinfolio_library::Library;
 use crate::extract::{self, Segment};
 
 /// Lists the household's webhooks
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/webhooks",
     tag = "events",
@@ -27,7 +27,7 @@ pub(crate) async fn list_webhooks(State(library): State<Library>) -> Json<Webhoo
 ///
 /// This device calls it whenever photos change, with `{"type": "photos.changed", "timestamp": …, "data": ChangesBody}`
 /// and the signature of Standard Webhooks. It repeats a call until the answer is 2xx.
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     post,
     path = "/api/v1/webhooks",
     tag = "events",
@@ -48,7 +48,7 @@ pub(crate) async fn create_webhook(
 }
 
 /// Removes a webhook
-#[cfg_attr(test, utoipa::path(
+#[cfg_attr(feature = "openapi", utoipa::path(
     delete,
     path = "/api/v1/webhooks/{name}",
     tag = "events",

@@ -5,11 +5,13 @@
 //! trained without masking the padding. The result is the output `image_embeds` or `text_embeds`, else `pooler_output`,
 //! else the first one. `docs/internals/models.md` lists the keys of `model.toml`.
 
-use std::path::{Path, PathBuf};
-use std::{fs, io, panic};
+#[cfg_attr(not(feature = "own-models"), path = "scenes/no_tokenizer.rs")]
+mod tokenizer;
+
+use std::path::Path;
+use std::{fs, io};
 
 use serde::Deserialize;
-use tokenizers::{Tokenizer, TruncationParams};
 
 use super::network::{Network, Runtime};
 use super::picture::{Channels, Picture};
@@ -17,6 +19,7 @@ use super::{VisionError, unusable};
 use crate::description::CutOff;
 use crate::embedding::unit;
 use crate::{Description, ModelId};
+use tokenizer::Tokenizer;
 
 pub(super) const IMAGE: &str = "image.onnx";
 pub(super) const TEXT: &str = "text.onnx";
@@ -147,30 +150,17 @@ impl ImageEncoder {
 
 pub(super) struct TextEncoder {
     network: Network,
-    tokenizer: Box<Tokenizer>,
-    tokenizer_path: PathBuf,
+    tokenizer: Tokenizer,
     settings: Settings,
 }
 
 impl TextEncoder {
     pub(super) fn load(runtime: &Runtime, folder: &Path) -> Result<TextEncoder, VisionError> {
         let settings = Settings::read(folder)?;
-        let tokenizer_path = folder.join(TOKENIZER);
-        let tokenizer = guarded(&tokenizer_path, || {
-            let mut tokenizer = Box::new(Tokenizer::from_file(&tokenizer_path)?);
-            let truncation = TruncationParams {
-                max_length: settings.tokens,
-                ..TruncationParams::default()
-            };
-            tokenizer
-                .with_padding(None)
-                .with_truncation(Some(truncation))?;
-            Ok(tokenizer)
-        })?;
+        let tokenizer = Tokenizer::load(&folder.join(TOKENIZER), settings.tokens)?;
         Ok(TextEncoder {
             network: runtime.load(folder.join(TEXT))?,
             tokenizer,
-            tokenizer_path,
             settings,
         })
     }
@@ -189,23 +179,16 @@ impl TextEncoder {
         if self.settings.lower_case {
             text = text.to_lowercase();
         }
-        let encoding = guarded(&self.tokenizer_path, || self.tokenizer.encode(text, true))?;
-        let mut tokens: Vec<i64> = encoding.get_ids().iter().copied().map(i64::from).collect();
+        let mut tokens = self.tokenizer.encode(&text)?;
+        let unpadded = tokens.len();
         tokens.resize(self.settings.tokens, self.settings.pad_id.into());
         let name = self.network.output(&["text_embeds", "pooler_output"]);
         let used = if self.settings.mask_padding {
-            encoding.len()
+            unpadded
         } else {
             tokens.len()
         };
         let output = self.network.run_tokens(&tokens, used, &name)?;
         self.network.vector(output)
     }
-}
-
-/// `tokenizers` panics on some malformed files.
-fn guarded<T>(path: &Path, work: impl FnOnce() -> tokenizers::Result<T>) -> Result<T, VisionError> {
-    let result = panic::catch_unwind(panic::AssertUnwindSafe(work))
-        .unwrap_or_else(|_| Err("malformed".into()));
-    result.map_err(|error| unusable(path, format!("it is damaged or not a tokenizer ({error})")))
 }

@@ -19,12 +19,12 @@ use multer::Multipart;
 const UNPARSED_BYTES_MAX: usize = 4 << 20;
 
 /// A form with files. The names of its fields do not matter, and fields without a file name are ignored.
-#[cfg(test)]
+#[cfg(feature = "openapi")]
 #[derive(utoipa::ToSchema)]
 #[expect(dead_code, reason = "it only describes the body")]
 pub(crate) struct UploadForm {
     /// A file; may be repeated.
-    #[cfg_attr(test, schema(value_type = String, format = Binary))]
+    #[cfg_attr(feature = "openapi", schema(value_type = String, format = Binary))]
     file: Vec<u8>,
 }
 
