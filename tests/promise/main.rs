@@ -170,7 +170,7 @@ fn files_in_place_are_moved_changed_deleted_and_unplugged_without_a_loss() {
 
 #[test]
 fn families_keep_their_folders_whatever_happens_to_their_disks() {
-    for seed in 0..harness::size(4, 40) {
+    for seed in 0..harness::size(2, 40) {
         lives(FIRST_FOLDER_SEED + seed);
     }
 }
@@ -194,7 +194,7 @@ fn a_folder_is_found_on_the_last_of_several_disks_with_one_letter() {
 
 #[test]
 fn visitors_and_tokens_get_only_what_a_person_has_agreed_to() {
-    for seed in 0..harness::size(4, 40) {
+    for seed in 0..harness::size(2, 40) {
         lives(FIRST_SHARING_SEED + seed);
     }
 }

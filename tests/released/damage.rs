@@ -92,9 +92,17 @@ impl Backup {
             ("damaged", flip),
         ];
         assert!(files.stdout.lines().count() > self.originals.len() + 3);
-        for file in files.stdout.lines().map(Path::new) {
+        let mut files = Vec::from_iter(files.stdout.lines().map(Path::new));
+        files.sort();
+        for (number, file) in files.into_iter().enumerate() {
             let whole = fs::read(file).unwrap();
-            for (harm, apply) in harms.into_iter().filter(|_| !whole.is_empty()) {
+            // Each case is a whole restore, so only `make soak` does every harm to every file.
+            let harms = harms
+                .into_iter()
+                .cycle()
+                .skip(number)
+                .take(harness::size(1, harms.len()));
+            for (harm, apply) in harms.filter(|_| !whole.is_empty()) {
                 apply(file);
                 self.comes_back(&format!("{} {harm}", file.display()), whole.len() as u64);
                 replace(file, &whole);

@@ -1,5 +1,5 @@
-//! Routes with which tests of the real program learn whether it has finished, and hold its workers. They are only on the
-//! library's own socket, and packages do not have them.
+//! Routes with which tests of the real program learn whether it has finished, and hold its workers. They are only on
+//! the library's own socket, and packages do not have them.
 
 use axum::extract::Path;
 use axum::http::StatusCode;

@@ -5,7 +5,9 @@
 //! trained without masking the padding. The result is the output `image_embeds` or `text_embeds`, else `pooler_output`,
 //! else the first one. `docs/internals/models.md` lists the keys of `model.toml`.
 
-#[cfg_attr(not(feature = "own-models"), path = "scenes/no_tokenizer.rs")]
+#[cfg(not(feature = "own-models"))]
+mod no_tokenizer;
+#[cfg(feature = "own-models")]
 mod tokenizer;
 
 use std::path::Path;
@@ -19,6 +21,9 @@ use super::{VisionError, unusable};
 use crate::description::CutOff;
 use crate::embedding::unit;
 use crate::{Description, ModelId};
+#[cfg(not(feature = "own-models"))]
+use no_tokenizer::Tokenizer;
+#[cfg(feature = "own-models")]
 use tokenizer::Tokenizer;
 
 pub(super) const IMAGE: &str = "image.onnx";
