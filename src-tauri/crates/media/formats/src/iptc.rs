@@ -36,7 +36,7 @@ pub(crate) fn read(bytes: &[u8]) -> Account {
             .filter(move |set| set.0 == name)
             .map(|set| set.1)
     };
-    let encoding = encoding(&sets);
+    let encoding = encoding(&sets, describes_photo);
     let text = |bytes| encoding.decode(bytes).0;
     let caption = |name| of(name).find_map(|bytes| words::caption(&text(bytes)));
     let keywords = of(KEYWORD)
@@ -60,14 +60,19 @@ pub(crate) fn read(bytes: &[u8]) -> Account {
 /// The data sets with these corrections, in UTF-8. A corrected position removes the names of places.
 pub(crate) fn corrected(bytes: &[u8], corrections: Corrections<'_>) -> Vec<u8> {
     let sets = data_sets(bytes);
-    let encoding = encoding(&sets);
+    let of_description = encoding(&sets, describes_photo);
+    let of_others = encoding(&sets, |name| {
+        TEXTS.contains(&name) && !describes_photo(name)
+    });
+    let in_utf8 = |encoding: &'static Encoding, text| encoding.decode(text).0.as_bytes().to_vec();
     let kept = sets.into_iter().filter_map(|(name, value)| match name {
         CHARSET => None,
         CAPTION if corrections.caption.is_some() => None,
         TITLE if corrections.title.is_some() => None,
         (2, 26 | 27 | 90 | 92 | 95 | 100 | 101) if corrections.position.is_some() => None,
         _ if CREATED.contains(&name) && corrections.taken.is_some() => None,
-        _ if TEXTS.contains(&name) => Some((name, encoding.decode(value).0.as_bytes().to_vec())),
+        _ if describes_photo(name) => Some((name, in_utf8(of_description, value))),
+        _ if TEXTS.contains(&name) => Some((name, in_utf8(of_others, value))),
         _ => Some((name, value.to_vec())),
     });
     let mut sets: Vec<_> = kept.chain([(CHARSET, b"\x1b%G".to_vec())]).collect();
@@ -98,14 +103,20 @@ pub(crate) fn corrected(bytes: &[u8], corrections: Corrections<'_>) -> Vec<u8> {
     written.flatten().collect()
 }
 
-/// The encoding of all texts. `ESC % G` declares UTF-8, but most programs declare nothing.
+/// Whether people type this data set for each photo. Others, such as a copyright with `©`, often come from another
+/// program with another encoding.
+fn describes_photo(name: (u8, u8)) -> bool {
+    [TITLE, KEYWORD, CAPTION].contains(&name) || PLACE.contains(&name)
+}
+
+/// The encoding of the chosen texts. `ESC % G` declares UTF-8, but most programs declare nothing.
 ///
 /// The texts in EXIF are no evidence, because ExifTool writes UTF-8 there and Windows-1252 here.
-fn encoding(sets: &[((u8, u8), &[u8])]) -> &'static Encoding {
+fn encoding(sets: &[((u8, u8), &[u8])], is_chosen: fn((u8, u8)) -> bool) -> &'static Encoding {
     if sets.contains(&(CHARSET, b"\x1b%G")) {
         return UTF_8;
     }
-    let texts = sets.iter().filter(|(name, _)| TEXTS.contains(name));
+    let texts = sets.iter().filter(|(name, _)| is_chosen(*name));
     text::guess(texts.map(|(_, text)| whole_words(text)))
 }
 
@@ -170,6 +181,15 @@ mod tests {
         check(&cut, &["Grü\u{fffd}"], None);
         check(&[set(TITLE, b"T"), set(CAPTION, b"C")], &[], Some("C"));
         check(&[set(CAPTION, b" \0")], &[], None);
+    }
+
+    #[test]
+    fn a_copyright_in_a_code_page_leaves_the_caption_readable() {
+        let sets = [
+            set((2, 116), b"\xa9 Foto"),
+            set(CAPTION, "Jürgen".as_bytes()),
+        ];
+        assert_eq!(read(&sets.concat()).caption.as_deref(), Some("Jürgen"));
     }
 
     #[test]

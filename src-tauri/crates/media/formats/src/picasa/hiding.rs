@@ -42,19 +42,21 @@ impl Hiding {
                 .and_then(|rest| rest.strip_suffix(']'))
             {
                 section = name;
-            } else if let Some((key, value)) = line.split_once('=') {
-                let is = |name: &str| key.trim().eq_ignore_ascii_case(name);
-                if is("hidden") && value.trim().eq_ignore_ascii_case("yes") {
-                    self.photos.insert(folded(section));
-                    if !section.is_ascii() && is_in_code_page {
-                        self.outlines.insert(outline(section));
-                    }
-                } else if is("P2category") || is("category") {
-                    let collection = folded(value);
-                    self.is_folder_hidden |= HIDDEN.iter().any(|word| collection.contains(word));
+            } else if let Some((key, value)) = line.split_once('=')
+                && key.trim().eq_ignore_ascii_case("hidden")
+                && value.trim().eq_ignore_ascii_case("yes")
+            {
+                self.photos.insert(folded(section));
+                if !section.is_ascii() && is_in_code_page {
+                    self.outlines.insert(outline(section));
                 }
             }
         }
+        // One stray byte in a caption makes the whole file look like a code page, which must not show the folder. So
+        // each line is also decoded by itself.
+        let mut alone = bytes.split(|byte| b"\r\n".contains(byte)).map(text::decode);
+        self.is_folder_hidden |=
+            lines(&text).any(hides_folder) || alone.any(|line| hides_folder(&line));
     }
 
     /// Whether the file with this name is hidden, by itself or with its folder.
@@ -63,6 +65,19 @@ impl Hiding {
             || !self.photos.is_empty() && self.photos.contains(&folded(name))
             || !name.is_ascii() && self.outlines.contains(&outline(name))
     }
+}
+
+/// Whether this line puts the folder into the collection of hidden ones.
+fn hides_folder(line: &str) -> bool {
+    let Some((key, value)) = line.split_once('=') else {
+        return false;
+    };
+    let is = |name: &str| key.trim().eq_ignore_ascii_case(name);
+    if !is("P2category") && !is("category") {
+        return false;
+    }
+    let collection = folded(value);
+    HIDDEN.iter().any(|word| collection.contains(word))
 }
 
 /// What every code page keeps of a name: its digits and dots. Letters do not count, because the second byte of a
@@ -83,6 +98,17 @@ mod tests {
         hiding.add(b"[\xd4\xee\xf2\xee 1.jpg]\r\nhidden=yes\r\n");
         let hidden = ["Фото 1.jpg", "Фото 2.jpg", "photo 1.jpg"].map(|name| hiding.hides(name));
         assert_eq!(hidden, [true, false, false]);
+    }
+
+    #[test]
+    fn a_stray_byte_does_not_show_a_hidden_folder() {
+        for collection in ["Dossiers masqués", "Скрытые папки", "非表示フォルダ"]
+        {
+            let head = format!("[Picasa]\r\nP2category={collection}\r\n");
+            let mut hiding = Hiding::default();
+            hiding.add(&[head.as_bytes(), b"[x.jpg]\r\ncaption=f\xeate\r\n"].concat());
+            assert!(hiding.hides("a.jpg"), "{collection}");
+        }
     }
 
     #[test]

@@ -81,10 +81,21 @@ impl Container {
         let count = chunks::webp(file).count();
         // A WebP has no lists, and the chunks inside one are not counted.
         let is_list = |(name, _)| matches!(&name, b"RIFF" | b"LIST" | b"seqt");
-        if count >= chunks::MAX_CHUNKS || chunks::webp(file).any(is_list) {
+        if !(1..chunks::MAX_CHUNKS).contains(&count) || chunks::webp(file).any(is_list) {
             return None;
         }
-        let webp = WebP::from_bytes(Bytes::copy_from_slice(file)).ok()?;
+        // Some programs append a chunk and leave the length in the header as it was. It would keep its old position.
+        let length = chunks::webp(file)
+            .map(|(_, body)| 8 + body.len().next_multiple_of(2))
+            .sum::<usize>()
+            + 4;
+        let mut bytes = file.to_vec();
+        let is_all_in_chunks = file.len() < length + 16;
+        if is_all_in_chunks {
+            bytes.resize(length + 8, 0);
+            bytes[4..8].copy_from_slice(&u32::try_from(length).ok()?.to_le_bytes());
+        }
+        let webp = WebP::from_bytes(bytes.into()).ok()?;
         // Chunks beyond the length in the header would be lost.
         (webp.chunks().len() == count).then_some(Self::Webp(webp))
     }

@@ -46,9 +46,7 @@ pub(super) fn updated(file: &[u8], now: &CurrentDetails) -> Option<(Container, b
     let old_caption = said
         .caption_or_title()
         .filter(|_| corrections.caption.is_some());
-    let is_outdated = |comment: &[u8]| {
-        old_caption.is_some_and(|old| memchr::memmem::find(comment, old.as_bytes()).is_some())
-    };
+    let is_outdated = |comment: &[u8]| old_caption.is_some_and(|old| may_contain(comment, old));
     match &mut container {
         Container::Jpeg(jpeg) => {
             if has_moved && has_position_behind(jpeg, jpeg::scans(file)?) {
@@ -60,6 +58,14 @@ pub(super) fn updated(file: &[u8], now: &CurrentDetails) -> Option<(Container, b
         Container::Webp(webp) => correct_webp(webp, corrections)?,
     }
     Some((container, has_moved))
+}
+
+/// Whether the caption is in the comment, in any character set. A comment does not name its own, and the caption's may
+/// be guessed wrongly, so `Jürgen` is looked for as `Jrgen`.
+fn may_contain(comment: &[u8], caption: &str) -> bool {
+    let ascii_of = |text: &[u8]| Vec::from_iter(text.iter().copied().filter(u8::is_ascii_graphic));
+    (caption.is_ascii() || !comment.is_ascii())
+        && memchr::memmem::find(&ascii_of(comment), &ascii_of(caption.as_bytes())).is_some()
 }
 
 fn correct_jpeg(

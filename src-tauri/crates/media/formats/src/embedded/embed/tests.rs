@@ -200,6 +200,32 @@ fn a_wrong_checksum_or_countless_parts_leave_a_file_alone() {
 }
 
 #[test]
+fn a_removed_caption_leaves_comments_in_any_character_set() {
+    let mut captioned = details("a");
+    captioned.facts.caption = Some("Jürgen sleeps".to_owned());
+    let jpeg = with_details(&picture(ImageFormat::Jpeg), &ID, None, &captioned).unwrap();
+    let comments = b"\xff\xfe\0\x0fJ\xfcrgen sleeps\xff\xfe\0\x09Scanned";
+    let file = [&jpeg[..2], comments, &jpeg[2..]].concat();
+    let mut removed = details("a");
+    removed.removed.caption = true;
+    let copy = with_corrected_exif(&file, &ID, None, &removed).unwrap();
+    let has = |text: &[u8]| memchr::memmem::find(&copy, text).is_some();
+    assert!(!has(b"sleeps") && has(b"Scanned"));
+}
+
+#[test]
+fn a_webp_with_a_wrong_length_gets_its_details() {
+    let webp = picture(ImageFormat::WebP);
+    let stating = |length: u32| [&webp[..4], &length.to_le_bytes(), &webp[8..]].concat();
+    let padded = [&webp[..], &[0; 16]].concat();
+    for file in [stating(4), stating(100_000), padded] {
+        let copy = with_details(&file, &ID, None, &details("a")).unwrap();
+        assert_eq!(read(&copy).tags, ["a"]);
+        assert_eq!(pixels(&copy), pixels(&webp));
+    }
+}
+
+#[test]
 fn other_and_damaged_files_are_left_alone() {
     for bytes in [
         &b""[..],
