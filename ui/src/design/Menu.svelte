@@ -14,7 +14,7 @@
 </script>
 
 <script lang="ts">
-  import { autoUpdate, computePosition, flip, limitShift, offset, shift } from '@floating-ui/dom';
+  import { autoUpdate, computePosition, flip, hide, limitShift, offset, shift } from '@floating-ui/dom';
   import { tick, type Snippet } from 'svelte';
   import Icon from './Icon.svelte';
 
@@ -43,10 +43,11 @@
     if (open) menu?.querySelector<HTMLElement>('[role=menuitem]')?.focus();
   }
 
-  /** Keeps the open menu below its button, or above it if it fits only there, also while the page scrolls. */
+  /** Keeps the open menu below its button, or above it if it fits only there, until the button is scrolled away. */
   function followButton(sheet: HTMLElement) {
+    let wasInSight = false;
     return autoUpdate(button, sheet, async () => {
-      const { x, y } = await computePosition(button, sheet, {
+      const { x, y, middlewareData } = await computePosition(button, sheet, {
         strategy: 'fixed',
         placement: 'bottom-end',
         middleware: [
@@ -54,16 +55,20 @@
           flip({ padding: GAP_PX }),
           // A menu that fits on neither side, as on a phone held sideways, covers its button and stays whole.
           shift({ padding: GAP_PX, crossAxis: true, limiter: limitShift() }),
+          hide(),
         ],
       });
       sheet.style.left = `${x}px`;
       sheet.style.top = `${y}px`;
+      const isInSight = !middlewareData.hide?.referenceHidden;
+      if (open && wasInSight && !isInSight) close();
+      wasInSight = isInSight;
     });
   }
 
   function close() {
     open = false;
-    button.focus();
+    button.focus({ preventScroll: true });
   }
 
   function choose(item: MenuItem) {
@@ -73,6 +78,8 @@
   }
 
   function onKey(event: KeyboardEvent) {
+    // No key reaches the page behind the menu, where Delete would move a photo to the trash.
+    event.stopPropagation();
     const entries = [...(menu?.querySelectorAll('button') ?? [])];
     const at = entries.indexOf(document.activeElement as HTMLButtonElement);
     const targets: Record<string, number> = {
@@ -87,7 +94,6 @@
     else if (target !== undefined) entries[target % entries.length]?.focus();
     else return;
     if (event.key !== 'Tab') event.preventDefault();
-    event.stopPropagation();
   }
 
   function onOutside(event: PointerEvent) {
