@@ -90,7 +90,7 @@ pub(crate) enum Command {
     /// Show how many photos are analysed, or switch the recognition of faces, things or text on or off
     Recognition(recognition::RecognitionArgs),
 
-    /// Change photos
+    /// Change photos: tag, rate, date, hide or trash them
     Edit(edit::EditArgs),
     /// List the household's albums, or add, rename, merge or remove one
     Albums(labels::LabelsArgs),
@@ -122,7 +122,7 @@ pub(crate) enum Command {
     Join(join::JoinArgs),
     /// List the household's devices, or remove one
     Devices(devices::DevicesArgs),
-    /// Show or change the household's settings
+    /// Show or change the household's settings, such as its backup (the bucket)
     Household(household::HouseholdArgs),
     /// Show, pause or limit the copying of photos to and from this device
     Transfers(transfers::TransfersArgs),
