@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes tests/it/library/streets/sample.pmtiles: a made-up grid of streets where Florence is, with the layers of Protomaps.
+"""Writes tests/it/library/streets/sample.pmtiles: made-up streets where Florence is, in the layers of Protomaps.
 
 Needs the packages pmtiles and mapbox-vector-tile, so that Kinfolio's reader is tested against another writer.
 """
