@@ -28,6 +28,7 @@ use unix as native;
 #[cfg(windows)]
 use windows as native;
 
+pub use memory::{limit_freed_memory, release_freed_memory};
 pub use names::is_reserved_name;
 pub use native::{
     CHANGED_NS_AT_1970, changed_ns, clone_file, command, create_private_folder, drop_cached,

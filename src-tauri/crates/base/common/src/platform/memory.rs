@@ -1,4 +1,4 @@
-//! The allocator, which returns freed memory to the system.
+//! Returns freed memory to the system.
 
 /// Makes jemalloc the allocator of a program, except on Windows. The program must depend on `tikv-jemallocator`.
 ///
@@ -16,8 +16,31 @@ macro_rules! use_jemalloc {
         #[cfg(all(target_os = "linux", target_env = "gnu"))]
         #[allow(unsafe_code, reason = "jemalloc reads its options from this symbol")]
         // SAFETY: jemalloc defines it weakly, as a pointer to a C string that it only reads.
-        #[unsafe(export_name = "malloc_conf")]
+        #[unsafe(export_name = "_rjem_malloc_conf")]
         static ALLOCATOR_OPTIONS: &[u8; 69] =
             b"background_thread:true,dirty_decay_ms:1000,narenas:1,tcache_max:2048\0";
     };
+}
+
+/// Returns the memory that C and C++ libraries have freed to the system. Only glibc keeps it otherwise.
+pub fn release_freed_memory() {
+    #[cfg(all(target_os = "linux", target_env = "gnu"))]
+    #[expect(unsafe_code, reason = "the standard library does not wrap this call")]
+    // SAFETY: It takes no pointer, locks what it changes, and leaves memory alone that is in use.
+    unsafe {
+        libc::malloc_trim(0);
+    }
+}
+
+/// Limits the freed memory that glibc keeps at the end of each thread's heap. By itself it raises that limit up to
+/// 64 MB, and [`release_freed_memory`] does not reach that memory.
+pub fn limit_freed_memory() {
+    #[cfg(all(target_os = "linux", target_env = "gnu"))]
+    #[expect(unsafe_code, reason = "the standard library does not wrap this call")]
+    // SAFETY: It takes no pointer, and only changes what happens to memory that is allocated or freed later.
+    unsafe {
+        libc::mallopt(libc::M_TRIM_THRESHOLD, 8 << 20);
+        // The first call stops glibc from raising its mmap threshold, which starts at only 128 kB.
+        libc::mallopt(libc::M_MMAP_THRESHOLD, 16 << 20);
+    }
 }

@@ -38,6 +38,7 @@ impl Runtime {
         if let Some(runtime) = &*loaded {
             return Ok(runtime.clone());
         }
+        kinfolio_common::platform::limit_freed_memory();
         // Any other call to `ort` panics unless this one has succeeded.
         let builder = ort::init_from(&path).map_err(|error| unusable(&path, error))?;
         let environment = builder.with_telemetry(false).build();
@@ -129,6 +130,17 @@ pub(super) struct Tensor {
 pub(super) struct Network {
     session: Session,
     path: PathBuf,
+    /// It follows the session, because fields are dropped in order.
+    _release: Release,
+}
+
+/// Without it, a process keeps about 300 MB for good once it has loaded the models.
+struct Release;
+
+impl Drop for Release {
+    fn drop(&mut self) {
+        kinfolio_common::platform::release_freed_memory();
+    }
 }
 
 impl Network {
@@ -141,7 +153,11 @@ impl Network {
                 format!("it is damaged or not an ONNX model ({})", detail.trim()),
             )
         })?;
-        Ok(Network { session, path })
+        Ok(Network {
+            session,
+            path,
+            _release: Release,
+        })
     }
 
     /// Runs a model with one input, and returns the outputs with these names.
