@@ -1,6 +1,6 @@
 """The first `make run` in a new clone without a display.
 
-Each run compiles everything, so a round takes a quarter of an hour on two cores. The crates and the models are
+Each run compiles everything, so a round takes about 20 minutes on two cores. The crates and the models are
 downloaded beforehand or left out, because their time depends on the network.
 """
 
