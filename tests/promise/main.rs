@@ -105,6 +105,19 @@ fn devices_that_take_turns_lose_nothing() {
     }
 }
 
+/// The backup's first file is deleted, and a restored PC that knows only its first half meets the gap.
+#[test]
+fn a_lost_file_of_the_ledger_comes_back_whole() {
+    let mut history = History::of(91_848_703, STEPS);
+    history.keep(&[20, 25, 26, 27, 36, 37, 38]);
+    let story = history.play().unwrap_or_else(|failed| panic!("{failed}"));
+    let deleted = format!("ledger/{:020} in the backup is deleted", 0);
+    assert!(
+        story.contains("a spare PC") && story.contains(&deleted),
+        "{story}"
+    );
+}
+
 #[test]
 fn a_device_behind_a_firewall_loses_nothing() {
     use Kind::{Damage, Drop, Firewall, Import, Settle};

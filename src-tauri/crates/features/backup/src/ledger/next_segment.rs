@@ -3,9 +3,10 @@
 
 use std::sync::Arc;
 
-use kinfolio_backup_branches::segments::{check_continuity, read};
+use bytes::Bytes;
+use kinfolio_backup_branches::segments::{check_continuity, intact_spare, read};
 use kinfolio_backup_branches::{BranchRange, store_error};
-use kinfolio_backup_store::{BackupStore, Segment};
+use kinfolio_backup_store::{BackupStore, LedgerFile, Segment};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_node::{Block, Excerpt, Height};
 
@@ -62,8 +63,14 @@ pub(super) async fn create(
             excerpt.encode().into(),
         )
         .await;
-    match created.map_err(store_error)? {
-        Segment::Created | Segment::Same => {
+    let created = created.map_err(store_error)?;
+    if created == Segment::BesideSpare
+        && let Some(earlier) = agree_with_spare(store, range, position.number, &excerpt).await?
+    {
+        return Ok(Created::Theirs(earlier));
+    }
+    match created {
+        Segment::Created | Segment::BesideSpare | Segment::Same => {
             *position = SegmentPosition {
                 range_index: position.range_index,
                 number: position.number + 1,
@@ -78,6 +85,48 @@ pub(super) async fn create(
             None => Ok(Created::Nothing),
         },
     }
+}
+
+/// Makes the new segment `ours` and the spare of an earlier one with its number equal, so that no block of either is
+/// lost. Returns the spare if that has replaced `ours`.
+///
+/// The next segment may continue the earlier one. For example, the file with the blocks 0 to 37 is deleted, and a PC
+/// that knows only 0 to 19 writes it again. A restore would read that file, and miss the blocks 20 to 37.
+async fn agree_with_spare(
+    store: &BackupStore,
+    range: &BranchRange,
+    number: u64,
+    ours: &Excerpt,
+) -> Result<Option<Excerpt>> {
+    let folder = range.folder();
+    let file = LedgerFile::Segment(folder.as_deref(), number);
+    // A damaged spare is left to the repair.
+    let Some(spare) = intact_spare(store, range, number).await? else {
+        return Ok(None);
+    };
+    let is_ours_kept = reaches(ours, &spare);
+    let (kept, replaced, copies) = if is_ours_kept {
+        let copy = store.spare_copy(file).await;
+        (ours, &spare, copy.map(Vec::from_iter))
+    } else {
+        (&spare, ours, store.first_copies(file).await)
+    };
+    let [kept, replaced] = [kept, replaced].map(|excerpt| Bytes::from(excerpt.encode()));
+    for copy in copies.map_err(store_error)? {
+        // Without conditional writes, another device may have stored its own copy meanwhile.
+        if copy.bytes.as_ref() == Some(&replaced) && kept != replaced {
+            let written = store.rewrite(&copy, kept.clone()).await;
+            written.map_err(store_error)?;
+        }
+    }
+    Ok((!is_ours_kept).then_some(spare))
+}
+
+/// Whether `segment` has the last block of `other`.
+pub(crate) fn reaches(segment: &Excerpt, other: &Excerpt) -> bool {
+    let last = other.blocks().last().map(|last| last.hash());
+    let mut blocks = segment.blocks().iter();
+    blocks.any(|block| Some(block.hash()) == last)
 }
 
 /// The local blocks of `range` from the height `from` on, as many as fit into a segment. It blocks.

@@ -1,4 +1,7 @@
-//! A round of the worker that outlasts the choice of another backup.
+//! Rounds of the worker that meet something unusual: the choice of another backup, or a segment with only its spare.
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use kinfolio_catalog::SettingsChange;
 
@@ -31,5 +34,81 @@ async fn what_the_old_backup_holds_is_not_credited_to_the_new_one() {
     store_up_to(&backup, &new, tip).await.unwrap();
     let saved = saved_progress(&backup, &new, &BranchRange::FIRST).unwrap();
     assert_eq!(saved.next, tip + 1);
+    backup.close().await;
+}
+
+/// A plain backup whose first segment has two or more blocks, the file of that segment, and a segment with only the
+/// first of these blocks.
+async fn with_long_segment(folder: &Path) -> (Backup, Arc<BackupStore>, PathBuf, Excerpt) {
+    let (backup, disk) = crate::tests::new_backup(folder).await;
+    let address = choice::normal_address(disk.to_str().unwrap()).unwrap();
+    let change = SettingsChange {
+        backup: Some(Some(address)),
+        backup_encrypted: Some(false),
+        ..SettingsChange::default()
+    };
+    choice::record(&backup, change).await.unwrap();
+    let store = backup.connection().open().await.unwrap().unwrap();
+    let tip = backup.node().tip().height;
+    store_up_to(&backup, &store, tip).await.unwrap();
+    let short = blocks_for_segment(&backup, UP_TO_FOUNDING, 0)
+        .unwrap()
+        .unwrap();
+    assert!(short.end() <= tip);
+    (backup, store, disk.join(format!("ledger/{:020}", 0)), short)
+}
+
+fn at_start() -> SegmentPosition {
+    SegmentPosition {
+        range_index: 0,
+        number: 0,
+        next: 0,
+        previous_hash: None,
+        lost_race: false,
+    }
+}
+
+/// The first branch of a device that has left it after block 0.
+const UP_TO_FOUNDING: BranchRange = BranchRange {
+    to: Some(0),
+    ..BranchRange::FIRST
+};
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_lost_segment_is_not_replaced_by_one_that_is_shorter_than_its_spare() {
+    let folder = tempfile::tempdir().unwrap();
+    let (backup, store, file, _) = with_long_segment(folder.path()).await;
+    let long = std::fs::read(&file).unwrap();
+    std::fs::remove_file(&file).unwrap();
+
+    let created = create(&backup, &store, &UP_TO_FOUNDING, &mut at_start()).await;
+    assert!(matches!(created, Ok(Created::Theirs(_))));
+    assert_eq!(std::fs::read(&file).unwrap(), long);
+    backup.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_spare_grows_with_the_segment_that_is_written_again() {
+    let folder = tempfile::tempdir().unwrap();
+    let (backup, store, file, short) = with_long_segment(folder.path()).await;
+    let spare = folder.path().join(format!("nas/spare/ledger/{:020}", 0));
+    std::fs::write(&spare, short.encode()).unwrap();
+    std::fs::remove_file(&file).unwrap();
+
+    let created = create(&backup, &store, &BranchRange::FIRST, &mut at_start()).await;
+    assert!(matches!(created, Ok(Created::Ours)));
+    assert_eq!(std::fs::read(spare).unwrap(), std::fs::read(file).unwrap());
+    backup.close().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_test_of_the_backup_repairs_a_segment_that_is_shorter_than_its_spare() {
+    let folder = tempfile::tempdir().unwrap();
+    let (backup, _, file, short) = with_long_segment(folder.path()).await;
+    let long = std::fs::read(&file).unwrap();
+    std::fs::write(&file, short.encode()).unwrap();
+
+    assert_eq!(crate::rehearsal::run(&backup).await.unwrap().repaired, 1);
+    assert_eq!(std::fs::read(&file).unwrap(), long);
     backup.close().await;
 }

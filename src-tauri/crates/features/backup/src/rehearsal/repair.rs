@@ -20,7 +20,7 @@ use kinfolio_node::{Excerpt, Height};
 
 use super::{RehearsalError, Rehearsed};
 use crate::Backup;
-use crate::ledger::{blocks_for_segment, fork_off, own_hash};
+use crate::ledger::{blocks_for_segment, fork_off, own_hash, reaches};
 use crate::segment_position::{own_ranges, saved_progress};
 
 /// The progress is saved after this many segments. A cloud may allow only so many requests a day.
@@ -232,7 +232,7 @@ async fn repair_range(
             // A copy that starts after the block `next` is the content of another segment.
             if let Some(excerpt) = excerpt.filter(|excerpt| first_height(excerpt) <= next) {
                 is_own |= has_own_blocks(backup, &excerpt, known_end)?;
-                intact.push((excerpt.end(), bytes.clone()));
+                intact.push((excerpt, bytes.clone()));
             }
         }
         // The file is a part of another history, which must stay.
@@ -240,8 +240,9 @@ async fn repair_range(
             fork_off(backup, store, range).await?;
             break;
         }
-        let good = match intact.iter().max_by_key(|(end, _)| *end) {
-            Some(good) => Some(good.clone()),
+        let longest = intact.iter().max_by_key(|(excerpt, _)| excerpt.end());
+        let good = match longest {
+            Some((excerpt, bytes)) => Some((excerpt.end(), bytes.clone())),
             // This device lacks the blocks that it would overwrite.
             None if is_ahead => None,
             None => {
@@ -252,7 +253,16 @@ async fn repair_range(
             }
         };
         let Some((end, good)) = good else { break };
-        let is_intact = |bytes: &Bytes| intact.iter().any(|(_, copy)| copy == bytes);
+        // A restore reads only one of a file and its spare, so neither may end before the other. Several first copies
+        // are all read.
+        let is_cut_short = |excerpt: &Excerpt| {
+            let is_continued = longest.is_some_and(|(longest, _)| reaches(longest, excerpt));
+            copies.first.len() == 1 && excerpt.end() < end && is_continued
+        };
+        let is_intact = |bytes: &Bytes| {
+            let mut same = intact.iter().filter(|(_, copy)| copy == bytes);
+            same.any(|(excerpt, _)| !is_cut_short(excerpt))
+        };
         copies.repair(store, good, is_intact, rehearsed).await?;
         (number, next) = (number + 1, next.max(end));
     }
