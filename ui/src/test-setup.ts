@@ -98,6 +98,8 @@ delays.searchMs = Infinity;
 
 // Most tests of the viewer are about its panel.
 beforeEach(() => localStorage.setItem('kinfolio.viewer.info', 'open'));
+// A caption that one test has typed must not be saved by the next.
+beforeEach(() => sessionStorage.clear());
 
 // Render all tiles at once.
 pace.perFrame = Infinity;

@@ -88,6 +88,7 @@ export class App {
     if (this.browsing.search.active) void this.browsing.search.run();
     this.browsing.map.reload();
     this.browsing.viewer.onReturn();
+    void this.editing.drafts.send();
   }
 
   private catchUp(): void {
@@ -96,6 +97,7 @@ export class App {
     void this.imports.resume();
     void this.browsing.saved.load();
     void this.editing.conflicts.load();
+    void this.editing.drafts.send();
     this.tell(MISSED);
   }
 

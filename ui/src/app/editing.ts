@@ -7,6 +7,7 @@ import { t, texts } from '../i18n/i18n';
 import { Organise } from '../organise/organise.svelte';
 import { PhotoActions, whyUnchanged } from '../selection/actions.svelte';
 import { RemovedPhotos } from '../selection/removed-photos';
+import { Drafts } from '../viewer/drafts';
 import type { Browsing } from './browsing.svelte';
 import type { Connection } from './connection.svelte';
 import type { Notices } from './notices.svelte';
@@ -20,6 +21,7 @@ export class Editing {
   readonly organise: Organise;
   readonly conflicts: Conflicts;
   readonly removed: RemovedPhotos;
+  readonly drafts: Drafts;
 
   private readonly isLastAction: () => boolean;
 
@@ -32,6 +34,7 @@ export class Editing {
     const { selection, viewer } = browsing;
     this.conflicts = new Conflicts(backend, trouble);
     this.organise = new Organise(backend, trouble);
+    this.drafts = new Drafts(backend, (text) => notices.notify(text));
     this.removed = new RemovedPhotos(backend, {
       selection,
       inTrash: () => browsing.showsTrash,

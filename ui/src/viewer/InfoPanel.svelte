@@ -102,8 +102,10 @@
         </p>
       {/if}
       {#if editable}
-        <PhotoText {record} name="title" />
-        <PhotoText {record} name="caption" />
+        {#key record}
+          <PhotoText {record} name="title" />
+          <PhotoText {record} name="caption" />
+        {/key}
         <div class="marks">
           <Stars rating={record.rating} onrate={(rating) => void record.setRating(rating)} />
           <button

@@ -1,6 +1,6 @@
 <script lang="ts">
-  import { untrack } from 'svelte';
-  import { getConnection } from '../app/parts';
+  import { onDestroy, untrack } from 'svelte';
+  import { getConnection, getEditing } from '../app/parts';
   import { Live } from '../backend/live.svelte';
   import { t, texts } from '../i18n/i18n';
   import { shownName } from '../organise/shown-name';
@@ -11,11 +11,18 @@
     name: TextField;
   }
 
-  const { record, name }: Props = $props();
+  const props: Props = $props();
+  // The field is created again for each photo, and may still save its text when the next photo is open.
+  const { record, name } = untrack(() => ({ ...props }));
   const connection = getConnection();
+  const { drafts } = getEditing();
 
-  let editing = $state(false);
-  let draft = $state('');
+  const target = { id: record.id, field: name };
+  const release = drafts.show(target);
+  let editing = $state(drafts.of(target) !== undefined);
+  let draft = $state(drafts.of(target) ?? '');
+  /** The last save. Leaving the field and closing it can follow each other, and must not send a text twice. */
+  let saving: Promise<void> = Promise.resolve();
   let field: HTMLTextAreaElement;
   /** Whether the field has said that visitors will read it when its text was last changed. */
   let wasTold = false;
@@ -37,6 +44,7 @@
 
   function type(typed: string) {
     draft = typed;
+    drafts.set(target, typed);
     wasTold = albums.length > 0;
   }
 
@@ -48,12 +56,19 @@
     editing = true;
   }
 
-  async function end() {
+  function end(): Promise<void> {
+    const isShared = wasTold && albums.length > 0;
+    return (saving = saving.then(() => save(isShared)));
+  }
+
+  async function save(isShared: boolean) {
     if (!editing) return;
     const wanted = draft;
-    await record.saveText(name, wanted, wasTold && albums.length > 0);
+    await record.saveText(name, wanted, isShared);
     // The saved text is up to date by now. After a failure, keep the typed text.
-    if (draft === wanted && status.state !== 'failed') editing = false;
+    if (draft !== wanted || record.textStatus[name].state === 'failed') return;
+    editing = false;
+    if (drafts.of(target) === wanted) drafts.set(target, null);
   }
 
   function onKey(event: KeyboardEvent & { currentTarget: HTMLTextAreaElement }) {
@@ -62,8 +77,19 @@
       event.currentTarget.blur();
     } else if (event.key === 'Escape') {
       draft = record.photo?.[name] ?? '';
+      drafts.set(target, null);
     }
   }
+
+  // A text from before a reload, or from an earlier visit of this photo.
+  void end();
+
+  // Back closes the viewer without leaving the field first.
+  onDestroy(async () => {
+    await end();
+    release();
+    await drafts.send();
+  });
 
   // Saves a waiting text after a reconnect. While the user is typing, leaving the field saves it.
   $effect(() => {

@@ -6,6 +6,7 @@ import { Root } from '../test-app';
 import { offers } from '../design/offers';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
 import { DISK_FULL } from '../testing/fixtures';
+import { Drafts } from './drafts';
 import { expectSent, holdNext, onNext } from '../testing/requests';
 
 describe('tag suggestions', () => {
@@ -124,6 +125,51 @@ describe('tags in the viewer', () => {
     expect(caption.value).toBe('gone');
     await fireEvent.keyDown(caption, { key: 'Escape' });
     await waitFor(() => expect(caption.value).toBe(''));
+  });
+
+  async function typeCaption(value: string): Promise<HTMLElement> {
+    const caption = screen.getByTestId('caption-input');
+    await fireEvent.focus(caption);
+    await fireEvent.input(caption, { target: { value } });
+    return caption;
+  }
+
+  it('save a caption once if the viewer is closed while it is typed', async () => {
+    const id = openId();
+    await typeCaption('At the lake ');
+    onNext(backend.edit, () => backend.setPhotos([id], { caption: 'At the lake' }));
+    app.browsing.viewer.close();
+    await expectSent(backend.edit, id, { caption: 'At the lake' });
+    await app.editing.drafts.send();
+    expect(backend.edit).toHaveBeenCalledTimes(1);
+  });
+
+  it('save a caption later that was typed for an earlier photo while the PC was away', async () => {
+    const id = openId();
+    const caption = await typeCaption('At the lake');
+    afterEdit({ caption: 'At the lake' });
+    backend.unreachable = true;
+    await fireEvent.blur(caption);
+    await screen.findByTestId('offline-banner');
+    await fireEvent.keyDown(document.body, { key: 'ArrowRight' });
+    await waitFor(() => expect(openId()).not.toBe(id));
+    backend.edit.mockClear();
+    backend.unreachable = false;
+    await expectSent(backend.edit, id, { caption: 'At the lake' });
+    await waitFor(() => expect(app.editing.drafts.of({ id, field: 'caption' })).toBeUndefined());
+  });
+
+  it('save a caption after a reload that came while it was typed', async () => {
+    await typeCaption('At the lake');
+    afterEdit({ caption: 'At the lake' });
+    await new Drafts(backend, () => {}).send();
+    await expectSent(backend.edit, openId(), { caption: 'At the lake' });
+  });
+
+  it('do not save a caption that Escape has taken back', async () => {
+    await fireEvent.keyDown(await typeCaption('Wrong photo'), { key: 'Escape' });
+    await new Drafts(backend, () => {}).send();
+    expect(backend.edit).not.toHaveBeenCalled();
   });
 
   it('save a caption once the backend is reachable again', async () => {
