@@ -31,6 +31,7 @@ pub(super) fn grouped_by_task(program: clap::Command) -> clap::Command {
             page += &format!("\n{header}{heading}:{header:#}\n");
         }
         let about = command.get_about().cloned().unwrap_or_default();
+        let about = about.ansi();
         page += &format!("  {literal}{name:name_chars_max$}{literal:#}  {about}\n");
     }
     page += &format!("\n{header}Options:{header:#}\n{{options}}\n");
