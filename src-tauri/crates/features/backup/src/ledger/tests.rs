@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use kinfolio_catalog::SettingsChange;
+use kinfolio_core::writing::submit::record_settings;
 
 use super::*;
 use crate::choice;
@@ -47,7 +48,7 @@ async fn with_long_segment(folder: &Path) -> (Backup, Arc<BackupStore>, PathBuf,
         backup_encrypted: Some(false),
         ..SettingsChange::default()
     };
-    choice::record(&backup, change).await.unwrap();
+    choice::record(&backup, change.clone()).await.unwrap();
     let store = backup.connection().open().await.unwrap().unwrap();
     let tip = backup.node().tip().height;
     store_up_to(&backup, &store, tip).await.unwrap();
@@ -55,6 +56,9 @@ async fn with_long_segment(folder: &Path) -> (Backup, Arc<BackupStore>, PathBuf,
         .unwrap()
         .unwrap();
     assert!(short.end() <= tip);
+    // A folder that loses its last segment counts as another disk, so a second segment follows.
+    record_settings(&backup, change).await.unwrap();
+    store_up_to(&backup, &store, tip + 1).await.unwrap();
     (backup, store, disk.join(format!("ledger/{:020}", 0)), short)
 }
 
