@@ -339,6 +339,8 @@ impl Chromium {
         let mut command = Command::new("chromedriver");
         // Chromium is killed, so it does not remove its temporary files.
         command.arg(format!("--port={port}")).env("TMPDIR", profile);
+        // Otherwise a Chromium that ends at its start leaves no reason in the test's output.
+        command.arg("--enable-chrome-logs");
         if kind == Kind::FullBrowser {
             // The certificates that it trusts are in the home folder.
             command.env("HOME", profile);
