@@ -160,11 +160,17 @@ pub async fn intact_copies(
     for bytes in copies.iter().filter_map(|copy| copy.bytes.clone()) {
         excerpts.extend(decode(store, number, bytes)?);
     }
+    let mut is_stored = !copies.is_empty();
     if excerpts.len() < copies.len() || copies.is_empty() && is_thorough {
-        excerpts.extend(intact_spare(store, range, number).await?);
+        let spare = store.spare_copy(file).await.map_err(store_error)?;
+        // Even a damaged spare shows that the ledger does not end here.
+        is_stored |= spare.is_some();
+        if let Some(bytes) = spare.and_then(|spare| spare.bytes) {
+            excerpts.extend(decode(store, number, bytes)?);
+        }
     }
     excerpts.sort_by_key(Excerpt::end);
-    Ok((!copies.is_empty() || !excerpts.is_empty()).then_some(excerpts))
+    Ok(is_stored.then_some(excerpts))
 }
 
 /// The spare of a segment, if it is intact.

@@ -41,8 +41,6 @@ use crate::store::BackupStore;
 pub enum Segment {
     /// The segment was stored now.
     Created,
-    /// The segment was stored now, but this number has a spare from before, which was not changed.
-    BesideSpare,
     /// The same segment was already there.
     Same,
     /// The number is taken by a different or unreadable segment, which was not changed. In a store without conditional
@@ -62,12 +60,8 @@ impl BackupStore {
         bytes: Bytes,
     ) -> Result<Segment, BackupStoreError> {
         let file = LedgerFile::Segment(branch, number);
-        if self.create_once(&file.path(), bytes.clone()).await? {
-            return Ok(if self.create(&file.spare(), bytes).await? {
-                Segment::Created
-            } else {
-                Segment::BesideSpare
-            });
+        if self.create_file(file, bytes.clone()).await? {
+            return Ok(Segment::Created);
         }
         let existing = self.first_copies(file).await?;
         if existing.is_empty()

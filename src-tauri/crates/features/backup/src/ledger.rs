@@ -9,7 +9,7 @@
 //!
 //! - Each branch has its own segments, so that devices on different branches do not interfere.
 //! - If the backup has other blocks on this device's branch, the local blocks get a branch of their own (`forks`).
-//! - A segment that is written again has at least the blocks of its spare.
+//! - A missing segment keeps its number while it has an intact spare, and is written again from that.
 //! - Without conditional writes, several devices may each store a segment with the same number. Every segment then
 //!   starts no later than the end of one segment with the number before it.
 //! - If the backup votes, each vote waits until the blocks below it are stored.
@@ -44,8 +44,8 @@ use crate::segment_position::{
     save_progress, saved_branch, saved_progress,
 };
 use crate::work::Work;
+pub(crate) use next_segment::blocks_for_segment;
 use next_segment::{Created, Fit, create, follow, has_own_segments};
-pub(crate) use next_segment::{blocks_for_segment, reaches};
 
 /// How long further blocks are collected after the first, so that they share a segment.
 const COLLECT_TIME: Duration = Duration::from_millis(200);

@@ -3,8 +3,7 @@
 
 use std::sync::Arc;
 
-use bytes::Bytes;
-use kinfolio_backup_branches::segments::{check_continuity, intact_spare, read};
+use kinfolio_backup_branches::segments::{SegmentError, check_continuity, decode, exists, read};
 use kinfolio_backup_branches::{BranchRange, store_error};
 use kinfolio_backup_store::{BackupStore, LedgerFile, Segment};
 use kinfolio_core::error::{LibraryError, Result};
@@ -56,6 +55,9 @@ pub(super) async fn create(
     if position.previous_hash.is_some() && position.previous_hash != previous_hash {
         return Ok(Created::Nothing);
     }
+    if let Some(earlier) = put_back_from_spare(store, range, position.number).await? {
+        return Ok(Created::Theirs(earlier));
+    }
     let created = store
         .create_segment(
             range.folder().as_deref(),
@@ -63,14 +65,8 @@ pub(super) async fn create(
             excerpt.encode().into(),
         )
         .await;
-    let created = created.map_err(store_error)?;
-    if created == Segment::BesideSpare
-        && let Some(earlier) = agree_with_spare(store, range, position.number, &excerpt).await?
-    {
-        return Ok(Created::Theirs(earlier));
-    }
-    match created {
-        Segment::Created | Segment::BesideSpare | Segment::Same => {
+    match created.map_err(store_error)? {
+        Segment::Created | Segment::Same => {
             *position = SegmentPosition {
                 range_index: position.range_index,
                 number: position.number + 1,
@@ -87,46 +83,35 @@ pub(super) async fn create(
     }
 }
 
-/// Makes the new segment `ours` and the spare of an earlier one with its number equal, so that no block of either is
-/// lost. Returns the spare if that has replaced `ours`.
+/// Writes a missing segment again from its spare, and returns it. `None` if no intact spare has this number.
 ///
-/// The next segment may continue the earlier one. For example, the file with the blocks 0 to 37 is deleted, and a PC
-/// that knows only 0 to 19 writes it again. A restore would read that file, and miss the blocks 20 to 37.
-async fn agree_with_spare(
+/// Other blocks must not take the place of a lost file, because a restore would read them instead of the spare. For
+/// example, the file with the blocks 0 to 37 is deleted, and a PC that knows only 0 to 19 would write these.
+async fn put_back_from_spare(
     store: &BackupStore,
     range: &BranchRange,
     number: u64,
-    ours: &Excerpt,
 ) -> Result<Option<Excerpt>> {
     let folder = range.folder();
     let file = LedgerFile::Segment(folder.as_deref(), number);
-    // A damaged spare is left to the repair.
-    let Some(spare) = intact_spare(store, range, number).await? else {
+    let Some(spare) = store.spare_copy(file).await.map_err(store_error)? else {
         return Ok(None);
     };
-    let is_ours_kept = reaches(ours, &spare);
-    let (kept, replaced, copies) = if is_ours_kept {
-        let copy = store.spare_copy(file).await;
-        (ours, &spare, copy.map(Vec::from_iter))
-    } else {
-        (&spare, ours, store.first_copies(file).await)
-    };
-    let [kept, replaced] = [kept, replaced].map(|excerpt| Bytes::from(excerpt.encode()));
-    for copy in copies.map_err(store_error)? {
-        // Without conditional writes, another device may have stored its own copy meanwhile.
-        if copy.bytes.as_ref() == Some(&replaced) && kept != replaced {
-            let written = store.rewrite(&copy, kept.clone()).await;
-            written.map_err(store_error)?;
+    if !exists(store, range, number).await? {
+        // It may be intact, and have what no other file has.
+        if spare.is_unreadable {
+            let backup = store.local_name();
+            return Err(SegmentError::Unreadable { backup, number }.into());
         }
+        let Some(bytes) = spare.bytes else {
+            return Ok(None);
+        };
+        if decode(store, number, bytes.clone())?.is_none() {
+            return Ok(None);
+        }
+        store.create_file(file, bytes).await.map_err(store_error)?;
     }
-    Ok((!is_ours_kept).then_some(spare))
-}
-
-/// Whether `segment` has the last block of `other`.
-pub(crate) fn reaches(segment: &Excerpt, other: &Excerpt) -> bool {
-    let last = other.blocks().last().map(|last| last.hash());
-    let mut blocks = segment.blocks().iter();
-    blocks.any(|block| Some(block.hash()) == last)
+    read(store, range, number).await
 }
 
 /// The local blocks of `range` from the height `from` on, as many as fit into a segment. It blocks.

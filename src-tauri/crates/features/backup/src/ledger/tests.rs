@@ -62,6 +62,10 @@ async fn with_long_segment(folder: &Path) -> (Backup, Arc<BackupStore>, PathBuf,
     (backup, store, disk.join(format!("ledger/{:020}", 0)), short)
 }
 
+fn spare_in(folder: &Path) -> PathBuf {
+    folder.join(format!("nas/spare/ledger/{:020}", 0))
+}
+
 fn at_start() -> SegmentPosition {
     SegmentPosition {
         range_index: 0,
@@ -92,16 +96,35 @@ async fn a_lost_segment_is_not_replaced_by_one_that_is_shorter_than_its_spare() 
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_spare_grows_with_the_segment_that_is_written_again() {
+async fn a_lost_segment_is_not_replaced_by_a_longer_one_either() {
     let folder = tempfile::tempdir().unwrap();
     let (backup, store, file, short) = with_long_segment(folder.path()).await;
-    let spare = folder.path().join(format!("nas/spare/ledger/{:020}", 0));
-    std::fs::write(&spare, short.encode()).unwrap();
+    std::fs::write(spare_in(folder.path()), short.encode()).unwrap();
     std::fs::remove_file(&file).unwrap();
 
     let created = create(&backup, &store, &BranchRange::FIRST, &mut at_start()).await;
-    assert!(matches!(created, Ok(Created::Ours)));
-    assert_eq!(std::fs::read(spare).unwrap(), std::fs::read(file).unwrap());
+    assert!(matches!(created, Ok(Created::Theirs(_))));
+    assert_eq!(std::fs::read(file).unwrap(), short.encode());
+    backup.close().await;
+}
+
+#[cfg(unix)]
+#[tokio::test(flavor = "multi_thread")]
+async fn a_lost_segment_whose_spare_cannot_be_read_is_neither_replaced_nor_taken_for_the_end() {
+    let folder = tempfile::tempdir().unwrap();
+    let (backup, store, file, _) = with_long_segment(folder.path()).await;
+    // A link to itself cannot be read, like a file on a bad sector.
+    let spare = spare_in(folder.path());
+    std::fs::remove_file(&spare).unwrap();
+    std::os::unix::fs::symlink(&spare, &spare).unwrap();
+    std::fs::remove_file(&file).unwrap();
+
+    let created = create(&backup, &store, &BranchRange::FIRST, &mut at_start()).await;
+    assert!(created.is_err() && !file.exists());
+    let intact =
+        kinfolio_backup_branches::segments::intact_copies(&store, &BranchRange::FIRST, 0, true)
+            .await;
+    assert_eq!(intact.unwrap().map(|copies| copies.len()), Some(0));
     backup.close().await;
 }
 

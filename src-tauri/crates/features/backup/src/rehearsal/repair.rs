@@ -20,7 +20,7 @@ use kinfolio_node::{Excerpt, Height};
 
 use super::{RehearsalError, Rehearsed};
 use crate::Backup;
-use crate::ledger::{blocks_for_segment, fork_off, own_hash, reaches};
+use crate::ledger::{blocks_for_segment, fork_off, own_hash};
 use crate::segment_position::{own_ranges, saved_progress};
 
 /// The progress is saved after this many segments. A cloud may allow only so many requests a day.
@@ -276,6 +276,13 @@ fn has_own_blocks(backup: &Backup, excerpt: &Excerpt, end: Height) -> Result<boo
         return Ok(true);
     };
     Ok(own_hash(backup, last.height())?.is_none_or(|own| own == last.hash()))
+}
+
+/// Whether `segment` has the last block of `other`.
+fn reaches(segment: &Excerpt, other: &Excerpt) -> bool {
+    let last = other.blocks().last().map(|last| last.hash());
+    let mut blocks = segment.blocks().iter();
+    blocks.any(|block| Some(block.hash()) == last)
 }
 
 /// The height of the first block in a segment.
