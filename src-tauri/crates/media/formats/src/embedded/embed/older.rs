@@ -1,5 +1,8 @@
 //! Corrects EXIF and IPTC in a copy of a JPEG, PNG or WebP. Most programs read these before XMP.
 
+use std::io::Read;
+
+use flate2::read::ZlibDecoder;
 use img_parts::ImageEXIF;
 use img_parts::jpeg::{Jpeg, markers};
 use img_parts::png::{Png, PngChunk};
@@ -7,8 +10,8 @@ use img_parts::riff::RiffContent;
 use img_parts::webp::{self, WebP};
 
 use super::container::{Container, jpeg_segment, lists_pictures};
-use crate::containers::jpeg;
 use crate::containers::photoshop::{IPTC_RESOURCE, resources};
+use crate::containers::{chunks, jpeg};
 use crate::embedded;
 use crate::exif::update::{Corrections, EMPTY, corrected};
 use crate::iptc;
@@ -20,6 +23,10 @@ const EXIF_PREFIX: &[u8] = b"Exif\0\0";
 const PHOTOSHOP_PREFIX: &[u8] = b"Photoshop 3.0\0";
 /// The Photoshop resource with a hash of the IPTC data.
 const DIGEST_RESOURCE: u16 = 0x0425;
+/// This much of a PNG's text is searched for a caption, whose own limit is far lower.
+const TEXT_BYTES_MAX: usize = 128 << 10;
+/// Each text is unpacked, which would take minutes for a file that has nothing else.
+const TEXTS_MAX: usize = 256;
 const PICTURES_MAX: usize = 16;
 /// The names under which a video has its position.
 const VIDEO_POSITIONS: [&[u8]; 3] = [b"\xa9xyz", b"loci", b"location.ISO6709"];
@@ -64,8 +71,10 @@ pub(super) fn updated(file: &[u8], now: &CurrentDetails) -> Option<(Container, b
 /// be guessed wrongly, so `Jürgen` is looked for as `Jrgen`.
 fn may_contain(comment: &[u8], caption: &str) -> bool {
     let ascii_of = |text: &[u8]| Vec::from_iter(text.iter().copied().filter(u8::is_ascii_graphic));
-    (caption.is_ascii() || !comment.is_ascii())
-        && memchr::memmem::find(&ascii_of(comment), &ascii_of(caption.as_bytes())).is_some()
+    let has_its_ascii = (caption.is_ascii() || !comment.is_ascii())
+        && memchr::memmem::find(&ascii_of(comment), &ascii_of(caption.as_bytes())).is_some();
+    // In Shift JIS, the second byte of a character can look like ASCII.
+    has_its_ascii || crate::text::decode(comment).contains(caption)
 }
 
 fn correct_jpeg(
@@ -174,7 +183,11 @@ fn correct_png(
 ) -> Option<()> {
     // ImageMagick keeps EXIF and IPTC in texts.
     let is_profile = |chunk: &PngChunk| chunk.contents().starts_with(b"Raw profile type ");
-    if png.chunks().iter().any(is_profile) {
+    let texts = png
+        .chunks()
+        .iter()
+        .filter(|chunk| chunk.kind().ends_with(b"Xt"));
+    if png.chunks().iter().any(is_profile) || texts.count() > TEXTS_MAX {
         return None;
     }
     let old = png.exif();
@@ -182,10 +195,31 @@ fn correct_png(
     png.chunks_mut().retain(|chunk| {
         let body = chunk.contents();
         let is_text = chunk.kind().ends_with(b"Xt") && !body.starts_with(b"XML:com.adobe.xmp");
-        !(is_text && (body.starts_with(b"exif:") || is_outdated(body)))
+        !(is_text && (body.starts_with(b"exif:") || is_outdated(&png_text(chunk))))
     });
     png.set_exif((exif != EMPTY).then(|| exif.into()));
     Some(())
+}
+
+/// The contents of a chunk with text, unpacked if it is compressed.
+fn png_text(chunk: &PngChunk) -> Vec<u8> {
+    let body = chunk.contents();
+    let keyword = body.split(|byte| *byte == 0).next().unwrap_or_default();
+    match &chunk.kind() {
+        b"iTXt" => chunks::international_text(body, keyword, TEXT_BYTES_MAX)
+            .unwrap_or_else(|| body.to_vec()),
+        b"zTXt" => {
+            // The keyword is followed by a zero and the method of compression.
+            let packed = body.get(keyword.len() + 2..).unwrap_or_default();
+            let mut text = Vec::new();
+            // What was unpacked before a damaged place still counts.
+            let _ = ZlibDecoder::new(packed)
+                .take(TEXT_BYTES_MAX as u64)
+                .read_to_end(&mut text);
+            text
+        }
+        _ => body.to_vec(),
+    }
 }
 
 /// The chunk stays in its place, and a file without EXIF gets none.

@@ -4,6 +4,7 @@ use std::io::Cursor;
 use std::process::Command;
 
 use image::{DynamicImage, ImageFormat, RgbaImage};
+use img_parts::png::{Png, PngChunk};
 
 use super::container::PNG_HEAD;
 use super::*;
@@ -211,6 +212,33 @@ fn a_removed_caption_leaves_comments_in_any_character_set() {
     let copy = with_corrected_exif(&file, &ID, None, &removed).unwrap();
     let has = |text: &[u8]| memchr::memmem::find(&copy, text).is_some();
     assert!(!has(b"sleeps") && has(b"Scanned"));
+}
+
+#[test]
+fn a_removed_caption_leaves_compressed_and_japanese_texts() {
+    let caption = "2019 病院でソファに座る SECRET";
+    let mut captioned = details("a");
+    captioned.facts.caption = Some(caption.to_owned());
+    let mut removed = details("a");
+    removed.removed.caption = true;
+    let png = with_details(&picture(ImageFormat::Png), &ID, None, &captioned).unwrap();
+    let mut packed = b"Description\0\0".to_vec();
+    let mut packing =
+        flate2::read::ZlibEncoder::new(caption.as_bytes(), flate2::Compression::best());
+    std::io::copy(&mut packing, &mut packed).unwrap();
+    let japanese = [b"Comment\0", &*encoding_rs::SHIFT_JIS.encode(caption).0].concat();
+    for (kind, body) in [(*b"zTXt", packed), (*b"tEXt", japanese)] {
+        let mut file = Png::from_bytes(png.clone().into()).unwrap();
+        file.chunks_mut()
+            .insert(1, PngChunk::new(kind, body.into()));
+        let copy = with_corrected_exif(&file.encoder().bytes(), &ID, None, &removed).unwrap();
+        assert!(
+            Png::from_bytes(copy.into())
+                .unwrap()
+                .chunk_by_type(kind)
+                .is_none()
+        );
+    }
 }
 
 #[test]
