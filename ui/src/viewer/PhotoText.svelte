@@ -19,10 +19,10 @@
 
   const target = { id: record.id, field: name };
   const release = drafts.show(target);
-  let editing = $state(drafts.of(target) !== undefined);
-  let draft = $state(drafts.of(target) ?? '');
+  let editing = $state(false);
+  let draft = $state('');
   /** The last save. Leaving the field and closing it can follow each other, and must not send a text twice. */
-  let saving: Promise<void> = Promise.resolve();
+  let saving = resume();
   let field: HTMLTextAreaElement;
   /** Whether the field has said that visitors will read it when its text was last changed. */
   let wasTold = false;
@@ -41,6 +41,15 @@
   const text = $derived(editing ? draft : (record.photo?.[name] ?? ''));
 
   $effect(() => showing?.follow());
+
+  /** Takes over a text from before a reload, or from an earlier visit of this photo. */
+  async function resume() {
+    const left = await drafts.unsent(target);
+    if (left === undefined || editing) return;
+    draft = left;
+    editing = true;
+    await save(false);
+  }
 
   function type(typed: string) {
     draft = typed;
@@ -80,9 +89,6 @@
       drafts.set(target, null);
     }
   }
-
-  // A text from before a reload, or from an earlier visit of this photo.
-  void end();
 
   // Back closes the viewer without leaving the field first.
   onDestroy(async () => {

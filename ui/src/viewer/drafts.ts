@@ -44,6 +44,12 @@ export class Drafts {
     }
   }
 
+  /** The draft that is left when those that are being sent have arrived or failed. */
+  async unsent(target: Target): Promise<string | undefined> {
+    await this.sending;
+    return this.of(target);
+  }
+
   /** Leaves a draft to its text field, until the returned function is called. */
   show(target: Target): () => void {
     this.shown.push(target);

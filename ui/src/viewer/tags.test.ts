@@ -166,6 +166,22 @@ describe('tags in the viewer', () => {
     await expectSent(backend.edit, openId(), { caption: 'At the lake' });
   });
 
+  it('save a caption once if its photo is opened while it is being sent', async () => {
+    const id = openId();
+    app.browsing.viewer.close();
+    await waitFor(() => expect(screen.queryByTestId('caption-input')).toBeNull());
+    await app.editing.drafts.send();
+    const answer = holdNext(backend.edit);
+    app.editing.drafts.set({ id, field: 'caption' }, 'At the lake');
+    void app.editing.drafts.send();
+    await expectSent(backend.edit, id, { caption: 'At the lake' });
+    await fireEvent.click(screen.getAllByTestId('photo-tile')[0] as HTMLElement);
+    await screen.findByTestId('caption-input');
+    answer();
+    await app.editing.drafts.send();
+    expect(backend.edit).toHaveBeenCalledTimes(1);
+  });
+
   it('do not save a caption that Escape has taken back', async () => {
     await fireEvent.keyDown(await typeCaption('Wrong photo'), { key: 'Escape' });
     await new Drafts(backend, () => {}).send();
