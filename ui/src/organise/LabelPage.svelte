@@ -327,7 +327,7 @@
       clip-path: inset(50%);
     }
 
-    .button {
+    .button:not(.primary) {
       border-color: transparent;
       background: none;
     }
