@@ -5,8 +5,8 @@
 //!
 //! The requests for 50 GB in `docs/reference/backup.md` are calculated for 10,000 photos of 4 MB and 100 videos of 100
 //! MB. A photo takes three requests: it is looked for, written and read back. A video takes 17, of which 12 are parts,
-//! and two more without encryption. Each segment of the ledger is written twice. The figures assume 10,000 segments,
-//! because there is about one for each photo on a slow line, and there are fewer on a fast one.
+//! and two more without encryption. Each segment of the ledger is written twice, after its spare was looked for. The
+//! figures assume 10,000 segments, because there is about one for each photo on a slow line, and fewer on a fast one.
 //!
 //! A scrub takes 70 requests for its listing and its sample, and then reads each segment and its spare. It reads 300
 //! segments a day, which takes up to 900 requests, so for such a library it lasts most of the month.
