@@ -38,12 +38,14 @@ const LIMIT: u32 = 100;
 
 pub(crate) async fn run(api: &Api, args: &SearchArgs, output: &Output) -> Result<()> {
     let query = args.query.join(" ");
-    warn_if_behind(api).await;
     if args.csv {
+        warn_if_behind(api).await;
         return list(api, &query, args).await;
     }
     let limit = args.limit.unwrap_or(LIMIT);
-    let mut results = find(api, &query, limit, args.guesses).await?;
+    // The status takes about as long as a search, so neither waits for the other.
+    let ((), results) = tokio::join!(warn_if_behind(api), find(api, &query, limit, args.guesses));
+    let mut results = results?;
     // A program would take guesses for matches.
     let is_person = !output.is_json() && stdout().is_terminal();
     if args.guesses || !is_person || results.descriptions.is_empty() {
