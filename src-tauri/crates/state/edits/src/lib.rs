@@ -16,6 +16,7 @@ pub mod ids;
 pub mod instant;
 pub mod label;
 pub mod merge;
+pub mod name_order;
 pub mod narrowing;
 pub mod own_place;
 pub mod paused_access;

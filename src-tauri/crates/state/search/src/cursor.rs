@@ -14,6 +14,8 @@ pub(crate) struct Key {
     pub(crate) rank: u32,
     /// The capture time, inverted if the latest comes first.
     pub(crate) time: u64,
+    /// The halves of its [`kinfolio_catalog::name_order`], inverted in the same way.
+    pub(crate) name: [u64; 2],
     /// The four parts of the id, inverted in the same way.
     pub(crate) id: [u64; 4],
 }
@@ -72,8 +74,8 @@ pub enum CursorError {
     OtherSort,
 }
 
-/// Size of sort, rank, time and id.
-const BYTES: usize = 1 + 4 + 8 + 32;
+/// Size of sort, rank, time, id and name.
+const BYTES: usize = 1 + 4 + 8 + 32 + 16;
 
 impl Cursor {
     pub(crate) fn encode(&self) -> String {
@@ -81,7 +83,8 @@ impl Cursor {
         bytes.push(letter(self.sort));
         bytes.extend(self.key.rank.to_be_bytes());
         bytes.extend(self.key.time.to_be_bytes());
-        bytes.extend(self.key.id.iter().flat_map(|part| part.to_be_bytes()));
+        let parts = self.key.id.iter().chain(&self.key.name);
+        bytes.extend(parts.flat_map(|part| part.to_be_bytes()));
         URL_SAFE_NO_PAD.encode(bytes)
     }
 
@@ -104,6 +107,7 @@ impl Cursor {
         let key = Key {
             rank: u32::try_from(number(&rest[..4])).map_err(|_| CursorError::Malformed)?,
             time: number(&rest[4..12]),
+            name: [part(4), part(5)],
             id: [part(0), part(1), part(2), part(3)],
         };
         Ok(Cursor { sort, key })
@@ -126,6 +130,7 @@ mod tests {
         Key {
             rank: Key::rank(sort, score),
             time: Key::time(sort, wall_ms),
+            name: [5, 6].map(|part| Key::id_part(sort, part)),
             id: [id, 2, 3, 4].map(|part| Key::id_part(sort, part)),
         }
     }

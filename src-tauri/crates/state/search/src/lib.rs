@@ -14,6 +14,7 @@ mod doc_set;
 mod documents;
 mod filter;
 mod fold;
+mod folder_years;
 mod forms;
 mod geo;
 pub mod homes;

@@ -16,11 +16,12 @@ use crate::query::Flag;
 use crate::rows;
 
 /// Version of the schema, of [`crate::fold`] and of the ids of areas. An index with another version is rebuilt.
-pub(crate) const FORMAT: u64 = 22 << 32 | kinfolio_places::DATA_VERSION as u64;
+pub(crate) const FORMAT: u64 = 23 << 32 | kinfolio_places::DATA_VERSION as u64;
 
 /// Names of columns.
 pub(crate) const TAKEN: &str = "taken";
 pub(crate) const TAKEN_LAST: &str = "taken_last";
+pub(crate) const NAME_ORDER: [&str; 2] = ["name_order_0", "name_order_1"];
 const ID_PARTS: [&str; 4] = ["id_0", "id_1", "id_2", "id_3"];
 pub(crate) const LIKENESS: &str = "likeness";
 pub(crate) const LAT: &str = "lat";
@@ -56,6 +57,8 @@ pub(crate) struct Fields {
     /// The words in its first folder, and in all its folders.
     pub(crate) folder: Field,
     pub(crate) folders: Field,
+    /// See [`crate::folder_years`].
+    pub(crate) folder_years: Field,
     /// The paths of all its folders, and of those above them.
     pub(crate) folder_path: Field,
     /// See [`crate::place_terms`].
@@ -92,6 +95,8 @@ pub(crate) struct Fields {
     pub(crate) taken: Field,
     /// The last moment at which it may have been taken; later than `taken` if only the day, month or year is known.
     pub(crate) taken_last: Field,
+    /// The halves of its [`kinfolio_catalog::name_order`]. Most photos have none.
+    name_order: [Field; 2],
     /// The days of `taken` and `taken_last`, see [`crate::calendar::day_number`].
     pub(crate) day: Field,
     pub(crate) day_last: Field,
@@ -129,6 +134,7 @@ impl Fields {
             lens: schema.add_text_field("lens", words.clone()),
             folder: schema.add_text_field("folder", words.clone()),
             folders: schema.add_text_field("folders", words.clone()),
+            folder_years: schema.add_text_field("folder_years", STRING),
             folder_path: schema.add_text_field("folder_path", STRING),
             area: schema.add_text_field("area", STRING),
             trip_area: schema.add_text_field("trip_area", STRING),
@@ -150,6 +156,7 @@ impl Fields {
             sender: schema.add_u64_field(SENDER, FAST),
             taken: schema.add_i64_field(TAKEN, FAST),
             taken_last: schema.add_i64_field(TAKEN_LAST, FAST),
+            name_order: NAME_ORDER.map(|name| schema.add_u64_field(name, FAST)),
             day: schema.add_u64_field("day", FAST),
             day_last: schema.add_u64_field("day_last", FAST),
             bytes: schema.add_u64_field("bytes", FAST),

@@ -9,7 +9,7 @@ use tantivy::{DocId, SegmentReader};
 use crate::cursor::Key;
 use crate::doc_set::DocSet;
 use crate::query::Sort;
-use crate::schema::{IdColumns, TAKEN};
+use crate::schema::{IdColumns, NAME_ORDER, TAKEN};
 
 pub(crate) struct TimeOrder {
     /// All documents, newest first.
@@ -17,16 +17,19 @@ pub(crate) struct TimeOrder {
     /// The index of each document in `order`.
     place: Vec<u32>,
     taken: Arc<dyn ColumnValues<i64>>,
+    name_order: [Arc<dyn ColumnValues<u64>>; 2],
     ids: IdColumns,
 }
 
 impl TimeOrder {
     pub(crate) fn read(segment: &SegmentReader) -> tantivy::Result<TimeOrder> {
         let columns = segment.fast_fields();
+        let half = |half: usize| columns.column_first_or_default(NAME_ORDER[half]);
         let mut this = TimeOrder {
             order: Vec::new(),
             place: Vec::new(),
             taken: columns.column_first_or_default(TAKEN)?,
+            name_order: [half(0)?, half(1)?],
             ids: IdColumns::of(segment)?,
         };
         let documents = 0..segment.max_doc();
@@ -35,7 +38,7 @@ impl TimeOrder {
             .map(|document| (time(document), document))
             .collect();
         by_time.sort_unstable();
-        // Ids are in four more columns, so they are read only if the times are equal.
+        // The rest of a key is in six more columns, so it is read only if the times are equal.
         for alike in by_time.chunk_by_mut(|one, other| one.0 == other.0) {
             if alike.len() > 1 {
                 alike.sort_by_cached_key(|&(_, document)| this.key(Sort::Newest, 0, document));
@@ -53,6 +56,10 @@ impl TimeOrder {
         Key {
             rank,
             time: Key::time(sort, self.taken.get_val(document)),
+            name: self
+                .name_order
+                .each_ref()
+                .map(|half| Key::id_part(sort, half.get_val(document))),
             id: self
                 .ids
                 .parts(document)

@@ -1,12 +1,13 @@
 //! The months of the timeline and their pages, with pending edits. A page skips whole days by their counts and decodes
 //! only its own rows, so a month may have any size. The timeline has neither hidden nor archived photos.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 use kinfolio_edits::ids::FileHash;
-use kinfolio_edits::instant;
 use kinfolio_edits::photo::{MonthCount, TimelineRow};
+use kinfolio_edits::{instant, name_order};
 use kinfolio_metadata::YearMonth;
 
 use super::View;
@@ -56,7 +57,8 @@ impl View {
         self.page(span, from, limit, true, |apart| self.lists(apart))
     }
 
-    /// The same page, but within each day the photos are in the [order of their instants](instant).
+    /// The same page, but within each day the photos are in the [order of their instants](instant), and those with
+    /// the same time in the [order of their names](name_order).
     pub fn month_by_instant(
         &self,
         month: YearMonth,
@@ -75,9 +77,24 @@ impl View {
                 return page(from, room);
             }
             let mut all = page(0, count)?;
+            for same in all.chunk_by_mut(|one, next| one.taken_at.wall_ms == next.taken_at.wall_ms)
+            {
+                self.sort_by_names(same)?;
+            }
             instant::sort_newest_first(&mut all, |row| row.taken_at);
             Ok(all.into_iter().skip(from).take(room).collect())
         })
+    }
+
+    /// Puts the last of a series first, as the newest photo would be.
+    fn sort_by_names(&self, rows: &mut [TimelineRow]) -> Result<(), CatalogError> {
+        if rows.len() > 1 {
+            let photos = self.photos(&Vec::from_iter(rows.iter().map(|row| row.id)))?;
+            let keys = photos.iter().map(|photo| (photo.id, name_order::of(photo)));
+            let keys = BTreeMap::from_iter(keys);
+            rows.sort_by_cached_key(|row| Reverse(keys.get(&row.id)));
+        }
+        Ok(())
     }
 
     /// The numbers of undated photos and of other files, which [`View::only_dated`] leaves out.

@@ -7,6 +7,7 @@ use tantivy::{Score, Term};
 use super::{Compiler, token};
 use crate::as_typed::{self, Evidence};
 use crate::filter::Filter;
+use crate::folder_years;
 use crate::forms::{TYPO_CHARS_MIN, is_typo};
 use crate::known_words::KnownWord;
 use crate::marks::terms::Labels;
@@ -94,24 +95,39 @@ impl Compiler<'_> {
         if words.typos {
             ways.extend(self.other_forms(&words.tokens.concat(), known));
         }
-        // `2019` means when a photo was taken, and not that it was in "Backup 2019".
-        if self.has_forms()
-            && words
-                .tokens
-                .iter()
-                .any(|token| token.parse::<u16>().is_err() || token.len() != 4)
-        {
+        if self.has_forms() {
             let exactly = Words {
                 typos: false,
                 ..as_place
             };
-            ways.push((
-                SCORE_TYPO,
-                self.unscored_words(self.fields.folders, &exactly),
-            ));
+            let in_folders = match &words.tokens[..] {
+                [year] if folder_years::is_year(year) => self.year_of_folder(year),
+                _ => self.unscored_words(self.fields.folders, &exactly),
+            };
+            ways.push((SCORE_TYPO, in_folders));
         }
         ways.sort_by(|one, other| other.0.total_cmp(&one.0));
         Filter::Tiers(ways)
+    }
+
+    /// Photos in a folder whose name has this year, and another word that was typed in a row with it.
+    fn year_of_folder(&self, year: &str) -> Filter {
+        let field = self.fields.folder_years;
+        let rows = self.query.rows.iter();
+        let rows = rows.filter(|row| row.iter().any(|word| word.tokens == [year]));
+        let mut pairs = Vec::new();
+        for word in rows.flatten().filter(|word| word.tokens != [year]) {
+            for other in &word.tokens {
+                let term = folder_years::term(year, other);
+                pairs.push(if word.is_open {
+                    let term = Term::from_field_text(field, &term);
+                    self.by_tantivy(&FuzzyTermQuery::new_prefix(term, 0, true))
+                } else {
+                    token(field, &term)
+                });
+            }
+        }
+        Filter::Any(pairs)
     }
 
     /// The value of `place:`.

@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use jiff::civil::Date;
-use kinfolio_catalog::{Kind, Naming, PhotoFile, Position};
+use kinfolio_catalog::{Kind, Naming, PhotoFile, Position, name_order};
 use tantivy::TantivyDocument;
 
 use super::{Fields, short_id};
 use crate::query::Flag;
 use crate::rows::rows;
 use crate::words::{self, WordCache, Words};
-use crate::{as_typed, calendar, cameras, fold, geo, own, place_terms};
+use crate::{as_typed, calendar, cameras, fold, folder_years, geo, own, place_terms};
 
 /// These bits are flipped in the perceptual hash of a video, so that it looks only like other videos.
 const VIDEO_LIKENESS: u64 = 0x9e37_79b9_7f4a_7c15;
@@ -72,6 +72,11 @@ impl Fields {
         document.add_u64(self.sender, kinfolio_catalog::senders::sender_key_of(photo));
         document.add_i64(self.taken, photo.taken_at.wall_ms);
         document.add_i64(self.taken_last, photo.taken_at.possible_ms().end - 1);
+        let order = name_order::of(photo);
+        if order != 0 {
+            document.add_u64(self.name_order[0], (order >> 64) as u64);
+            document.add_u64(self.name_order[1], order as u64);
+        }
         document.add_i64(self.year, photo.taken_at.month().year.into());
         let (first, last) = days(photo);
         document.add_u64(self.day, calendar::day_number(first));
@@ -181,6 +186,9 @@ impl Fields {
         document.add_text(self.folder, whole_and_parts(&[cache.words(&photo.folder)]));
         for folder in photo.folders() {
             document.add_text(self.folders, whole_and_parts(&[cache.words(folder)]));
+            for term in folder_years::terms(folder, cache) {
+                document.add_text(self.folder_years, term);
+            }
             for (end, _) in folder.match_indices('/').chain([(folder.len(), "")]) {
                 document.add_text(self.folder_path, &folder[..end]);
             }

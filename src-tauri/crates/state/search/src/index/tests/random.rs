@@ -534,7 +534,10 @@ pub(super) fn answer(library: &Library, asks: &[Ask], space: bool) -> (String, V
         };
         (trash_too || !photo.trashed) && asks.iter().enumerate().all(holds)
     });
-    photos.sort_by_key(|photo| std::cmp::Reverse((photo.taken_at.wall_ms, photo.id)));
+    photos.sort_by_key(|photo| {
+        let name = kinfolio_catalog::name_order::of(photo);
+        std::cmp::Reverse((photo.taken_at.wall_ms, name, photo.id))
+    });
     (
         texts.join(" "),
         photos.iter().map(|photo| photo.id).collect(),

@@ -81,3 +81,32 @@ fn near_misses_of_a_person_or_a_country_are_offered_and_not_found() {
     assert_eq!(offered("Iceland"), ["Ireland"]);
     assert_eq!(offered("Ireland"), [""; 0]);
 }
+
+#[test]
+fn a_year_finds_a_folder_together_with_another_word_of_its_name() {
+    let folders = [
+        "Scans/Omas Album 1974",
+        "1974 Hochzeit",
+        "Backup 1974/Hochzeit",
+        "Opas Dias/1974",
+        "Urlaub1974",
+        "Ferien 1974-1980",
+    ];
+    let library = Library::of((1..).zip(folders).map(|(number, folder)| PhotoAdded {
+        folder: folder.to_owned(),
+        ..photo(&format!("{number}"), "2021-03-04")
+    }));
+    library.finds(&[
+        ("match:forms Omas Album 1974", "1"),
+        ("match:forms 1974 omas", "1"),
+        ("match:forms 1974 Hoch", "2"),
+        ("match:forms Hochzeit 1974", "2"),
+        ("match:forms Opas Dias 1974", "4"),
+        ("match:forms Urlaub 1974", "5"),
+        ("match:forms Ferien 1974-1980", "6"),
+        ("match:forms Omas Album 2021", "1"),
+        ("match:forms Omas Album 1975", ""),
+        ("match:forms 1974", ""),
+        ("Omas Album 1974", ""),
+    ]);
+}
