@@ -4,8 +4,10 @@
 pub(crate) mod adjustments;
 mod albums;
 mod clock_correction;
+mod dates;
 mod hidden;
 mod interrupted_changes;
+mod named_undo;
 mod organising;
 mod redo;
 mod reindex;

@@ -2387,7 +2387,8 @@ export interface paths {
         /**
          * Repeats the action that this device has undone last
          * @description `undone` counts the photos on which it was repeated. Photos that other devices have changed since stay as they are.
-         *     `nothing_to_redo` (409) after any other action of this device, and after a restart.
+         *     `nothing_to_redo` (409) after any other action of this device, after a restart, and if `action` is not the one that
+         *     was undone last.
          */
         post: operations["redo"];
         delete?: never;
@@ -3005,17 +3006,17 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Previews the next undo
+         * Previews an undo
          * @description Also returns how many photos could not be opened afterwards because their originals are gone. Changes nothing;
          *     `nothing_to_undo` (409) if there is nothing to undo.
          */
         get: operations["foresee"];
         put?: never;
         /**
-         * Undoes this device's last action
+         * Undoes an action of this device
          * @description The action is a change of any number of photos, or an import, whose photos move to the trash. Fields of photos
-         *     that have changed since stay as they are. A repeated request undoes the action before; `nothing_to_undo` (409) if
-         *     there is none.
+         *     that have changed since stay as they are. Without `action`, it is the device's last action, and a repeated request
+         *     undoes the one before. `nothing_to_undo` (409) if there is none, or if the named action is already undone.
          */
         post: operations["undo"];
         delete?: never;
@@ -4032,6 +4033,8 @@ export interface components {
         };
         /** @description The result of a decision. */
         Decided: {
+            /** @description Pass it to `POST /undo` to take back exactly this decision. Absent if there is nothing to undo. */
+            action?: string;
             /** @description The id of the group that the faces are in now, if they are in one. */
             group: string | null;
             /**
@@ -4193,6 +4196,8 @@ export interface components {
         };
         /** @description Result of a bulk edit. */
         EditsDone: {
+            /** @description Pass it to `POST /undo` to take back exactly this change. Absent if there is nothing to undo. */
+            action?: string;
             /** @description If the query matches no photo: the same query with similar names, such as the tag `never delete` for `delete`. */
             did_you_mean?: components["schemas"]["AlternativeBody"][];
             /**
@@ -4882,6 +4887,11 @@ export interface components {
              * @description The block that contains it; `null` while it is pending.
              */
             height?: number | null;
+            /**
+             * @description With `changed`: `trash` is `false` although the photo was not in the trash, as when it was kept in place of its
+             *     look-alikes. With `added_again`: the details are from those look-alikes, and not from an import.
+             */
+            kept?: boolean;
             label?: null | components["schemas"]["MovedBody"];
             /** @description The name of the phone on which it was made; empty if that phone has been removed since. */
             phone?: string;
@@ -7626,6 +7636,8 @@ export interface components {
         };
         /** @description Result of an undo. */
         UndoDone: {
+            /** @description After an undo: the action to pass to `POST /redo`. After a redo: the one to pass to `POST /undo`. */
+            action?: string;
             /** @description When the undone action took place, by that device's clock. */
             at?: string | null;
             change?: null | components["schemas"]["ChangeBody"];
@@ -7634,6 +7646,11 @@ export interface components {
              * @description The chain height that includes the undo; this device's height while it is pending.
              */
             height: number;
+            /**
+             * Format: int64
+             * @description How many of those are photos that the action kept in place of others, if any are. They were not in the trash.
+             */
+            kept?: number | null;
             label?: null | components["schemas"]["MovedBody"];
             /**
              * Format: int64
@@ -7659,6 +7676,8 @@ export interface components {
         };
         /** @description The effect of an undo. */
         UndoForeseen: {
+            /** @description Pass it to `POST /undo` to undo exactly what this preview describes. */
+            action?: string;
             /** @description When the action took place, by that device's clock. */
             at?: string | null;
             change?: null | components["schemas"]["ChangeBody"];
@@ -12128,7 +12147,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Defined"];
+                    "application/json": components["schemas"]["EditsDone"];
                 };
             };
             400: components["responses"]["Problem"];
@@ -12165,7 +12184,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Defined"];
+                    "application/json": components["schemas"]["EditsDone"];
                 };
             };
             400: components["responses"]["Problem"];
@@ -12213,7 +12232,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["Defined"];
+                    "application/json": components["schemas"]["EditsDone"];
                 };
             };
             400: components["responses"]["Problem"];
@@ -13881,7 +13900,13 @@ export interface operations {
     };
     redo: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description The `action` from an earlier answer of this device. The request is then about exactly that action, whatever
+                 *     other callers have done since.
+                 */
+                action?: string;
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -13988,6 +14013,11 @@ export interface operations {
                  *     `match:unarchived` leaves out the same.
                  */
                 archived?: boolean;
+                /**
+                 * @description The time zone of the person who searches, such as `Europe/Berlin` or `+02:00`. It decides which days `today`
+                 *     and `added:` mean. By default it is the device's zone.
+                 */
+                zone?: string;
             };
             header?: never;
             path?: never;
@@ -15443,7 +15473,13 @@ export interface operations {
     };
     foresee: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description The `action` from an earlier answer of this device. The request is then about exactly that action, whatever
+                 *     other callers have done since.
+                 */
+                action?: string;
+            };
             header?: never;
             path?: never;
             cookie?: never;
@@ -15469,7 +15505,13 @@ export interface operations {
     };
     undo: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description The `action` from an earlier answer of this device. The request is then about exactly that action, whatever
+                 *     other callers have done since.
+                 */
+                action?: string;
+            };
             header?: never;
             path?: never;
             cookie?: never;

@@ -3,7 +3,7 @@
 mod batches;
 
 use bytes::Bytes;
-use kinfolio_catalog::{EditContext, LibraryEdit};
+use kinfolio_catalog::{ActionId, EditContext, LibraryEdit};
 use kinfolio_core::error::Result;
 use kinfolio_core::writing::publishing::{self, Share};
 use kinfolio_core::writing::submit::{Done, undoable_context};
@@ -13,6 +13,8 @@ use crate::Library;
 
 /// Edits to write. One undo reverts them all.
 pub(crate) struct Action {
+    /// `None` if there are no edits.
+    id: Option<ActionId>,
     parts: Vec<Vec<Bytes>>,
     /// The edits again, if what they set is published.
     shared: Option<Vec<LibraryEdit>>,
@@ -32,6 +34,7 @@ impl Action {
             ..undoable_context()
         };
         Self {
+            id: context.action.filter(|_| !edits.is_empty()),
             files: edits.iter().map(files).sum::<usize>() as u64,
             parts: batches::split(edits.iter().map(|edit| edit.encode_on(context)).collect()),
             shared: None,
@@ -79,6 +82,9 @@ impl Action {
             publishing::share_edits(library.core(), before, edits).await?;
         }
         library.follow_smart_albums().await;
-        Ok(done)
+        Ok(Done {
+            action: self.id,
+            ..done
+        })
     }
 }

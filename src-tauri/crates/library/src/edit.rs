@@ -125,20 +125,27 @@ async fn as_known(core: &Core, change: PhotoChange) -> Result<PhotoChange> {
 /// without seconds, or only a day, month or year.
 ///
 /// # Errors
-/// [`EditError::BadTime`] says which format is expected.
+/// [`EditError::BadTime`] says which format is expected. [`EditError::BadYear`] is for a year such as 0074.
 pub fn parse_taken(text: &str) -> Result<WallTime> {
+    /// A date field makes the year 0074 of a typed `74`, and other programs write 0000 for an unknown year.
+    const YEAR_MIN: i16 = 1000;
     let trimmed = text.trim().replacen(' ', "T", 1);
     let candidates = [
         trimmed.clone(),
         format!("{trimmed}-00:00"),
         format!("{trimmed}:00-00:00"),
     ];
-    Ok(candidates
+    let time: WallTime = candidates
         .iter()
         .find_map(|candidate| candidate.parse().ok())
         .ok_or_else(|| EditError::BadTime {
             given: text.to_owned(),
-        })?)
+        })?;
+    let year = time.month().year;
+    if year < YEAR_MIN {
+        return Err(EditError::BadYear { year }.into());
+    }
+    Ok(time)
 }
 
 #[cfg(test)]
@@ -164,6 +171,9 @@ mod tests {
         check("2019-07-12", Some("2019-07-12"));
         check("1965-07", Some("1965-07"));
         check("1965", Some("1965"));
+        check("1000", Some("1000"));
+        check("0000", None);
+        check("0074-07-12T10:20", None);
         check("2019-02-30", None);
         check("yesterday", None);
         check("", None);

@@ -190,11 +190,22 @@ pub enum EditError {
         /// The text as given.
         given: String,
     },
+    /// A capture time is in a year in which nobody took photos.
+    #[error("{year:04} is not a year of a photo: write all its four digits, as in 1974")]
+    BadYear {
+        /// The year.
+        year: i16,
+    },
     /// This device has no change that can be undone.
     #[error(
         "there is nothing to undo: this device has not changed any photos, or all its changes are already undone"
     )]
     NothingToUndo,
+    /// The action that an undo names cannot be undone here.
+    #[error(
+        "there is nothing to undo: that action is already undone, or was not made on this device"
+    )]
+    ActionUnknown,
     /// An undo or a redo would change photos that are hidden from the caller.
     #[error(
         "that change concerns hidden photos: open the page Hidden on a PC, and try again there"
@@ -205,7 +216,7 @@ pub enum EditError {
 impl FeatureError for EditError {
     fn code(&self) -> Code {
         match self {
-            Self::BadTime { .. } => Code::BadInput("bad_change"),
+            Self::BadTime { .. } | Self::BadYear { .. } => Code::BadInput("bad_change"),
             Self::NotInTrash { .. } => Code::Conflict("not_in_trash"),
             Self::LastCopy { .. } => Code::Conflict("last_copy"),
             Self::LabelSimilar { .. } => Code::NotFound("label_unknown"),
@@ -215,7 +226,7 @@ impl FeatureError for EditError {
             Self::PlaceUnknown { .. } => Code::NotFound("place_unknown"),
             Self::PlaceTaken { .. } => Code::Conflict("place_taken"),
             Self::OfHiddenPhotos => Code::Forbidden("of_hidden_photos"),
-            Self::NothingToUndo => Code::Conflict("nothing_to_undo"),
+            Self::NothingToUndo | Self::ActionUnknown => Code::Conflict("nothing_to_undo"),
         }
     }
 }

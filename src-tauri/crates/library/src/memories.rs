@@ -38,7 +38,7 @@ pub async fn on_this_day(library: &Library, today: Date) -> Result<OnThisDay> {
         }
         let photos = count(
             library,
-            format!("day:{} taken:{year}", today.strftime("%m-%d")),
+            format!("day:{} taken:{year:04}", today.strftime("%m-%d")),
         )
         .await?;
         found.photos += photos;

@@ -8,7 +8,7 @@ use kinfolio_catalog::{LibraryEdit, OwnPlace, PlaceChange};
 use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::reading::query;
-use kinfolio_core::writing::submit::CommitState;
+use kinfolio_core::writing::submit::Done;
 use kinfolio_search::folded;
 pub use kinfolio_search::spots::Spot;
 
@@ -43,7 +43,7 @@ pub async fn offers(core: &Core) -> Result<Vec<Spot>> {
 ///
 /// # Errors
 /// The place is unknown or not valid, its name is taken, or the ledger cannot write.
-pub async fn change(library: &Library, change: PlaceChange) -> Result<CommitState> {
+pub async fn change(library: &Library, change: PlaceChange) -> Result<Done> {
     let change = change.checked()?;
     let mut others = list(library.core()).await?;
     if let Some(name) = change.from.clone() {
@@ -63,7 +63,7 @@ pub async fn change(library: &Library, change: PlaceChange) -> Result<CommitStat
         return Err(EditError::PlaceTaken { name }.into());
     }
     let action = Action::new(library, &[LibraryEdit::Place(change)]);
-    Ok(action.write(library, 0).await?.settled)
+    action.write(library, 0).await
 }
 
 /// A smart album that people should look at. Setting its search again says that they have.

@@ -14,7 +14,7 @@ use kinfolio_core::reading::query::parse;
 use kinfolio_core::reading::selection::{Selection, resolve};
 use kinfolio_core::reading::whole_photos::SelectedFiles;
 use kinfolio_core::writing::purge_conflict;
-use kinfolio_core::writing::submit::{CommitState, Done, PHOTOS_PER_PAYLOAD, edit_context, send};
+use kinfolio_core::writing::submit::{Done, PHOTOS_PER_PAYLOAD, edit_context, send};
 use kinfolio_node::MemberStatus;
 
 use crate::Library;
@@ -33,11 +33,7 @@ pub async fn purge(
 ) -> Result<Done> {
     let SelectedFiles { files, count } = to_purge(library, selection).await?;
     if files.is_empty() {
-        return Ok(Done {
-            settled: CommitState::Committed,
-            height: library.core().projection().height(),
-            photos: 0,
-        });
+        return Ok(Done::nothing(library.core()));
     }
     let named = BTreeSet::from_iter(last_copies);
     let mut last = last_copies_of(library, files.clone()).await?;

@@ -1,4 +1,4 @@
-//! Undo: reverts this device's last action on every device of the household.
+//! Undo: reverts an action of this device on every device of the household.
 //!
 //! The ledger stores it as one small edit that refers to the action, however many photos that had
 //! changed. The catalogue decides the result, in the ledger's order. This module does not know the
@@ -9,7 +9,8 @@ mod redo;
 use std::collections::HashSet;
 
 use kinfolio_catalog::{
-    Action, ActionKind, ActionName, EditContext, EditId, FileHash, LibraryEdit, PhotoChange, View,
+    Action, ActionId, ActionKind, ActionName, DeviceId, EditContext, EditId, FileHash, LibraryEdit,
+    PhotoChange, View,
 };
 use kinfolio_core::Core;
 use kinfolio_core::copies::copy_counts::CopyCounts;
@@ -38,40 +39,44 @@ pub struct Undone {
     pub undone: u64,
     /// How many of those are files that belong to another one, such as the video of a Live Photo.
     pub parts: u64,
+    /// How many of those are photos that the action kept in place of others, which it moved to the trash.
+    pub kept: u64,
     /// Number of photos that stay as they are, because they were changed again later.
     pub skipped: u64,
     /// Whether the undo is in the ledger.
     pub settled: CommitState,
     /// The height that shows it. If it is pending, this device's height.
     pub height: u64,
+    /// After an undo, the id by which it can be redone. After a redo, the id by which that can be undone.
+    pub next: Option<ActionId>,
 }
 
-/// Undoes the last action of this device that is not undone yet: a change of any number of photos,
-/// or an import, whose photos go to the trash. The next call undoes the action before that. The
+/// Undoes an action of this device: a change of any number of photos, or an import, whose photos go to the trash. The
 /// catalogue shows the result when this returns.
 ///
-/// Actions that changed nothing do not count.
+/// Several people can use one device at once, each in a browser, so a caller names the action that it means. Without
+/// a name, this is the last action that is not undone yet and changed something. The next such call undoes the action
+/// before that.
 ///
 /// If an import is still running, this undoes what it has added so far. Photos that it adds later
 /// can be undone again.
 ///
 /// # Errors
-/// [`EditError::NothingToUndo`], or the ledger cannot write.
-pub async fn undo(library: &Library) -> Result<Undone> {
+/// [`EditError::NothingToUndo`], [`EditError::ActionUnknown`], or the ledger cannot write.
+pub async fn undo(library: &Library, wanted: Option<ActionId>) -> Result<Undone> {
     // Two undos at the same time would refer to the same action.
     let _alone = library.core().writing().exclusive().await;
     let mut redo = library.inner.redo.lock().await;
     let device = library.core().device();
-    let last = library.core().read(move |view| {
-        let Some(action) = view.last_action(device)? else {
-            return Ok(None);
+    let found = library.core().read(move |view| {
+        let (action, edits) = find(view, device, wanted)?;
+        let idle = match wanted {
+            Some(_) => view.idle_after(action.name)?,
+            None => view.to_undo(device)?.0,
         };
-        let edits = view.repetition(action.name)?;
-        expect_shown(view, &edits)?;
-        expect_label_shown(view, &action)?;
-        Ok(Some((view.to_undo(device)?.0, edits, action)))
+        Ok((idle, edits, action))
     });
-    let (idle, edits, action) = last.await?.ok_or(EditError::NothingToUndo)?;
+    let (idle, edits, action) = found.await?;
     let _changing = large_changes::begin(library.core(), action.photos);
     let context = EditContext {
         phone: library.phone,
@@ -98,11 +103,12 @@ pub async fn undo(library: &Library) -> Result<Undone> {
             view.undone_by(&sent.first)?,
             view.to_undo(device)?.1,
             undone_parts(view, &edits, &sent.first)?,
+            undone_kept(view, &edits, &sent.first)?,
             has_purged(view, &edits)?,
             edits,
         ))
     });
-    let (came, before, parts, has_purged, edits) = came.await?;
+    let (came, before, parts, kept, has_purged, edits) = came.await?;
     let came = came.unwrap_or_default();
     // Files are read again only once.
     let edits = if action.kind == ActionKind::Reread {
@@ -112,14 +118,34 @@ pub async fn undo(library: &Library) -> Result<Undone> {
     };
     redo.push(action.clone(), edits, sent.first, before);
     Ok(Undone {
+        next: Some(action.name.action),
         action,
         has_purged,
         undone: came.undone,
         parts,
+        kept,
         skipped: came.skipped,
         settled: sent.settled,
         height: sent.height,
     })
+}
+
+/// The action that an undo is about, with the edits that would repeat it.
+fn find(
+    view: &View,
+    device: DeviceId,
+    wanted: Option<ActionId>,
+) -> Result<(Action, Vec<LibraryEdit>)> {
+    let action = match wanted {
+        Some(action) => view
+            .undoable_action(ActionName { device, action })?
+            .ok_or(EditError::ActionUnknown)?,
+        None => view.last_action(device)?.ok_or(EditError::NothingToUndo)?,
+    };
+    let edits = view.repetition(action.name)?;
+    expect_shown(view, &edits)?;
+    expect_label_shown(view, &action)?;
+    Ok((action, edits))
 }
 
 /// The photos that an action has trashed, and whose purge is still pending. They stay in the trash, because a pending
@@ -145,6 +171,25 @@ fn undone_parts(view: &View, edits: &[LibraryEdit], undo: &EditId) -> Result<u64
         }
     }
     Ok(parts.len() as u64)
+}
+
+/// See [`Undone::kept`].
+fn undone_kept(view: &View, edits: &[LibraryEdit], undo: &EditId) -> Result<u64> {
+    let with_trash = |trash| {
+        edits.iter().filter(move |edit| {
+            matches!(edit, LibraryEdit::Change { change, .. } if change.trash == Some(trash))
+        })
+    };
+    if with_trash(true).next().is_none() {
+        return Ok(0);
+    }
+    let mut kept = HashSet::new();
+    for id in with_trash(false).flat_map(LibraryEdit::changed_files) {
+        if !view.is_part(id)? && view.is_as_undone_by(id, undo)? {
+            kept.insert(id);
+        }
+    }
+    Ok(kept.len() as u64)
 }
 
 fn files_of(edits: &[LibraryEdit]) -> impl Iterator<Item = &FileHash> {
@@ -193,8 +238,8 @@ pub struct Consequences {
 /// Reports what [`undo`] would do now, without changing anything. Takes as long as the action took.
 ///
 /// # Errors
-/// [`EditError::NothingToUndo`], or a catalogue that cannot be read.
-pub async fn consequences(library: &Library) -> Result<Consequences> {
+/// As [`undo`], or a catalogue that cannot be read.
+pub async fn consequences(library: &Library, wanted: Option<ActionId>) -> Result<Consequences> {
     let device = library.core().device();
     let places = CopyHolders::of(library.core());
     // Usually the count shows that no original is lost. Then only purged ones must be searched for.
@@ -206,12 +251,7 @@ pub async fn consequences(library: &Library) -> Result<Consequences> {
         .as_ref()
         .map(CopyCounts::lost);
     let look = move |view: &View| {
-        let Some(action) = view.last_action(device)? else {
-            return Ok(None);
-        };
-        let edits = view.repetition(action.name)?;
-        expect_shown(view, &edits)?;
-        expect_label_shown(view, &action)?;
+        let (action, edits) = find(view, device, wanted)?;
         let mut foreseen = Consequences {
             has_purged: has_purged(view, &edits)?,
             gone: 0,
@@ -233,18 +273,17 @@ pub async fn consequences(library: &Library) -> Result<Consequences> {
                 foreseen.gone_names.push(photo.name);
             }
         }
-        Ok(Some(foreseen))
+        Ok(foreseen)
     };
-    let foreseen = library.core().read(look).await?;
-    foreseen.ok_or(EditError::NothingToUndo.into())
+    library.core().read(look).await
 }
 
-/// Whether this device's latest edit changed nothing, so that an undo would revert the one before it.
+/// Whether an action of this device only wrote values that its photos had already.
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn latest_changed_nothing(core: &Core) -> Result<bool> {
+pub async fn changed_nothing(core: &Core, action: ActionId) -> Result<bool> {
     let device = core.device();
-    core.read(move |view| Ok(!view.to_undo(device)?.0.is_empty()))
+    core.read(move |view| Ok(view.changed_nothing(ActionName { device, action })?))
         .await
 }

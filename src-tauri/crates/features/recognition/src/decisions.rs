@@ -80,6 +80,7 @@ pub async fn decide(
     let mut done = Done::nothing(recognizer);
     for batch in payloads.chunks(EDITS_PER_BATCH) {
         done = write(recognizer, batch.to_vec(), photos).await?;
+        done.action = context.action;
     }
     Ok((done, target))
 }

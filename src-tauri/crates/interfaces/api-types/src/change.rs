@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use kinfolio_library::LibraryError;
-use kinfolio_library::catalog::{ActionKind, FileHash, LabelRename, PhotoChange, Position};
+use kinfolio_library::catalog::{
+    ActionId, ActionKind, FileHash, LabelRename, PhotoChange, Position,
+};
 use kinfolio_library::edit::Done;
 use kinfolio_library::edit::parse_taken;
 use kinfolio_library::recognition::RecognitionError;
@@ -226,6 +228,10 @@ pub struct EditsDone {
     pub height: u64,
     /// Number of changed photos.
     pub photos: u64,
+    /// Pass it to `POST /undo` to take back exactly this change. Absent if there is nothing to undo.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<String>, nullable = false))]
+    pub action: Option<ActionId>,
     /// Whether all of them had these values already. Undo passes over such an edit.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unchanged: bool,
@@ -248,6 +254,7 @@ impl From<Done> for EditsDone {
             state: done.settled.into(),
             height: done.height,
             photos: done.photos,
+            action: done.action,
             unchanged: false,
             stayed: Vec::new(),
             shown_copies: Vec::new(),
@@ -265,6 +272,13 @@ pub struct UndoDone {
     /// How many of those are files that belong to another one, if any are.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub parts: Option<u64>,
+    /// How many of those are photos that the action kept in place of others, if any are. They were not in the trash.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub kept: Option<u64>,
+    /// After an undo: the action to pass to `POST /redo`. After a redo: the one to pass to `POST /undo`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<String>, nullable = false))]
+    pub action: Option<ActionId>,
     /// Number of photos that were left unchanged because of later edits.
     pub skipped: u64,
     /// The kind of action that was undone.
@@ -354,6 +368,8 @@ impl From<Undone> for UndoDone {
         Self {
             undone: done.undone,
             parts: (done.parts > 0).then_some(done.parts),
+            kept: (done.kept > 0).then_some(done.kept),
+            action: done.next,
             skipped: done.skipped,
             what,
             change,

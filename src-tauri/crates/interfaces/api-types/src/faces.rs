@@ -225,6 +225,10 @@ pub struct Decided {
     pub height: u64,
     /// Number of photos with a face that it is about.
     pub photos: u64,
+    /// Pass it to `POST /undo` to take back exactly this decision. Absent if there is nothing to undo.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub action: Option<String>,
     /// The id of the group that the faces are in now, if they are in one.
     #[cfg_attr(feature = "openapi", schema(required = true))]
     pub group: Option<String>,

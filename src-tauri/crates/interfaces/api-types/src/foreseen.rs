@@ -1,6 +1,6 @@
 //! Previews of actions that cannot be undone, or not completely.
 
-use kinfolio_library::catalog::ActionKind;
+use kinfolio_library::catalog::{ActionId, ActionKind};
 use kinfolio_library::node::MemberStatus;
 use kinfolio_library::{purge, undo};
 use serde::{Deserialize, Serialize};
@@ -39,6 +39,10 @@ pub struct AwayDevice {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub struct UndoForeseen {
+    /// Pass it to `POST /undo` to undo exactly what this preview describes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(value_type = Option<String>, nullable = false))]
+    pub action: Option<ActionId>,
     /// The kind of action that would be undone.
     pub what: UndoneWhat,
     /// With `changed`: the change that would be undone.
@@ -85,6 +89,7 @@ impl From<undo::Consequences> for UndoForeseen {
     fn from(foreseen: undo::Consequences) -> Self {
         let (what, change, label) = action_kind(&foreseen.action.kind);
         Self {
+            action: Some(foreseen.action.name.action),
             what,
             change,
             label,

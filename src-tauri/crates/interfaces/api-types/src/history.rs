@@ -51,6 +51,10 @@ pub struct HistoryItem {
     /// The change; with `added_again` and `reread`: the details from the file; with `file_changed`: what another
     /// program has changed in it. Values that people have set stay as they are.
     pub change: Option<ChangeBody>,
+    /// With `changed`: `trash` is `false` although the photo was not in the trash, as when it was kept in place of its
+    /// look-alikes. With `added_again`: the details are from those look-alikes, and not from an import.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub kept: bool,
     /// With `relabelled`: the label that was renamed or removed.
     pub label: Option<MovedBody>,
     /// Values that its author had not seen. This edit replaced those that were set earlier.
@@ -108,8 +112,15 @@ impl Names {
 }
 
 impl HistoryItem {
-    /// Converts one edit and adds the names of its device and its phone.
-    pub fn new(entry: &HistoryEntry, names: &Names, phone: Option<String>) -> Self {
+    /// Converts one edit and adds the names of its device and its phone. `before` is the item before it.
+    pub fn new(
+        entry: &HistoryEntry,
+        before: Option<&Self>,
+        names: &Names,
+        phone: Option<String>,
+    ) -> Self {
+        let at = entry.written_ms.map(moment);
+        let mut kept = false;
         let mut change = None;
         let mut unseen = Vec::new();
         let mut undone = None;
@@ -119,12 +130,16 @@ impl HistoryItem {
             HistoryEvent::AddedAgain => "added_again",
             HistoryEvent::Found(found) => {
                 change = Some(ChangeBody::from(&**found));
+                // The edits of one action have the same time.
+                kept = before.is_some_and(|before| before.kept && before.at == at);
                 "added_again"
             }
             HistoryEvent::Changed {
                 change: made,
                 unseen: replaced,
+                is_kept,
             } => {
+                kept = *is_kept;
                 change = Some(ChangeBody::from(&**made));
                 unseen = replaced
                     .iter()
@@ -157,7 +172,7 @@ impl HistoryItem {
         Self {
             edit: entry.edit.to_string(),
             height: entry.height,
-            at: entry.written_ms.map(moment),
+            at,
             decided_at: entry.block_time_ms.map(moment),
             state: State::of(entry.height.is_none()),
             device: entry.edit.device.to_string(),
@@ -166,6 +181,7 @@ impl HistoryItem {
             what: what.to_owned(),
             undone,
             change,
+            kept,
             label,
             unseen,
         }

@@ -44,6 +44,10 @@ pub struct SearchParams {
     /// `match:unarchived` leaves out the same.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub archived: Option<bool>,
+    /// The time zone of the person who searches, such as `Europe/Berlin` or `+02:00`. It decides which days `today`
+    /// and `added:` mean. By default it is the device's zone.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub zone: Option<String>,
 }
 
 /// The order of results.

@@ -2,7 +2,7 @@
 //!
 //! What can be redone is kept only in memory, and only until this device does something else.
 
-use kinfolio_catalog::{Action, ActionName, EditId, LibraryEdit, View};
+use kinfolio_catalog::{Action, ActionId, ActionName, EditId, LibraryEdit, View};
 use kinfolio_core::error::Result;
 use kinfolio_core::writing::submit::changes;
 
@@ -94,14 +94,16 @@ impl Entry {
 }
 
 /// Repeats the action that this device has undone last. `None` if there is none, or if it has done something else
-/// since. In the result, `undone` counts the photos on which the action was repeated.
+/// since, or if that is not the `wanted` one. In the result, `undone` counts the photos on which the action was
+/// repeated.
 ///
 /// # Errors
 /// The ledger cannot write.
-pub async fn redo(library: &Library) -> Result<Option<Undone>> {
+pub async fn redo(library: &Library, wanted: Option<ActionId>) -> Result<Option<Undone>> {
     let _alone = library.core().writing().exclusive().await;
     let mut stack = library.inner.redo.lock().await;
-    let Some(entry) = stack.0.last().cloned() else {
+    let is_wanted = |entry: &&Entry| wanted.is_none_or(|id| id == entry.action.name.action);
+    let Some(entry) = stack.0.last().filter(is_wanted).cloned() else {
         return Ok(None);
     };
     let device = library.core().device();
@@ -111,13 +113,14 @@ pub async fn redo(library: &Library) -> Result<Option<Undone>> {
             Ok(Some((
                 super::has_purged(view, &entry.edits)?,
                 super::undone_parts(view, &entry.edits, &entry.undo)?,
+                super::undone_kept(view, &entry.edits, &entry.undo)?,
                 entry.repeated(view)?,
             )))
         } else {
             Ok(None)
         }
     });
-    let Some((has_purged, parts, (edits, undone, skipped))) = repeated.await? else {
+    let Some((has_purged, parts, kept, (edits, undone, skipped))) = repeated.await? else {
         stack.0.clear();
         return Ok(None);
     };
@@ -136,8 +139,10 @@ pub async fn redo(library: &Library) -> Result<Option<Undone>> {
         has_purged,
         undone,
         parts,
+        kept,
         skipped,
         settled: done.settled,
         height: done.height,
+        next: done.action,
     }))
 }

@@ -140,6 +140,22 @@ impl Snapshot {
         Ok(None)
     }
 
+    /// A device's actions that were not undone and have an edit after this position, the last one first.
+    pub(super) fn actions_after(
+        &self,
+        device: DeviceId,
+        (height, index): EditPosition,
+    ) -> Result<Vec<ActionName>, CatalogError> {
+        let actions = self.transaction.open_table(tables::ACTIONS)?;
+        let later = (&device.0, height, index + 1)..=(&device.0, u64::MAX, u32::MAX);
+        let mut names = Vec::new();
+        for row in actions.range(later)?.rev() {
+            let action = ActionId(*row?.1.value());
+            names.push(ActionName { device, action });
+        }
+        Ok(names)
+    }
+
     /// The result of an undo; `None` if it is unknown.
     pub fn undone_by(&self, undo: &EditId) -> Result<Option<Undone>, CatalogError> {
         let undone = self.transaction.open_table(tables::UNDONE)?;

@@ -198,12 +198,13 @@ fn histories_keep_both_sides_of_a_conflict() {
             Some(2),
             &HistoryEvent::Changed {
                 change: Box::new(caption("mine")),
-                unseen: vec![]
+                unseen: vec![],
+                is_kept: false,
             }
         )
     );
     assert_eq!(what[3], (Some(3), &HistoryEvent::AddedAgain));
-    let HistoryEvent::Changed { change, unseen } = what[2].1 else {
+    let HistoryEvent::Changed { change, unseen, .. } = what[2].1 else {
         panic!("{what:?}")
     };
     assert_eq!(**change, caption("yours"));

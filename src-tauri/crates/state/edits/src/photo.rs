@@ -301,6 +301,9 @@ pub enum HistoryEvent {
         change: Box<PhotoChange>,
         /// Other values that the author had not seen.
         unseen: Vec<(Field, Written)>,
+        /// Whether the change says that the photo is to stay, although it was not in the trash. Keeping the best of
+        /// several look-alikes does that.
+        is_kept: bool,
     },
     /// Some of its labels were renamed, merged or removed.
     Relabelled(LabelRename),

@@ -42,6 +42,18 @@ fn describe(history: &History) -> String {
 
 fn done(entry: &HistoryItem) -> String {
     match (entry.what.as_str(), &entry.change) {
+        ("changed", Some(change)) if entry.kept => {
+            let rest = ChangeBody {
+                trash: None,
+                ..change.clone()
+            };
+            [vec!["chosen to keep".to_owned()], changed(&rest)]
+                .concat()
+                .join(", ")
+        }
+        ("added_again", Some(said)) if entry.kept => {
+            format!("a look-alike had: {}", changed(said).join(", "))
+        }
         ("changed", Some(change)) => changed(change).join(", "),
         ("relabelled", _) => relabelled(entry.label.as_ref()),
         ("undone", _) => "undid a change".to_owned(),

@@ -22,14 +22,17 @@ pub(crate) async fn run(api: &Api, args: &UndoArgs, output: &Output) -> Result<(
 }
 
 async fn undo(api: &Api, args: &UndoArgs, output: &Output) -> Result<UndoDone> {
+    let mut path = "/api/v1/undo".to_owned();
     // If there is nothing to undo, the undo itself says so.
-    if let Ok(foreseen) = api.get::<UndoForeseen>("/api/v1/undo").await
+    if let Ok(foreseen) = api.get::<UndoForeseen>(&path).await
         && foreseen.gone > 0
     {
         print_error(&format!("kinfolio: {}", gone(&foreseen)));
         output.confirm("Undo it now?", args.yes).await?;
+        // Somebody may have made another change while the question was open.
+        path.extend(foreseen.action.map(|action| format!("?action={action}")));
     }
-    api.with_progress(api.post("/api/v1/undo", &())).await
+    api.with_progress(api.post(&path, &())).await
 }
 
 /// Warns about originals that nobody can open after the undo.

@@ -9,7 +9,7 @@ use kinfolio_api_types::foreseen::PurgeForeseen;
 use kinfolio_api_types::names::{NamesBody, NamesFound};
 use kinfolio_library::catalog::{FileHash, PhotoChange, View};
 use kinfolio_library::edit::{self, Done, Selection, near_misses};
-use kinfolio_library::{Library, alike, file_names, purge};
+use kinfolio_library::{Library, alike, file_names, purge, undo};
 
 use super::sharing::ShareParams;
 use crate::extract::{self, Query};
@@ -40,8 +40,10 @@ pub(crate) async fn apply(
     let done = edit::apply(&library, selection, change, share.into()).await?;
     let shown = move |view: &View| Ok(view.clone().without_hidden().shown_among(copies)?);
     let shown_copies = library.core().read(shown).await?;
-    let unchanged =
-        done.photos > 0 && kinfolio_library::undo::latest_changed_nothing(library.core()).await?;
+    let unchanged = match done.action {
+        Some(action) => undo::changed_nothing(library.core(), action).await?,
+        None => false,
+    };
     Ok(Json(EditsDone {
         unchanged,
         shown_copies,

@@ -156,11 +156,11 @@ pub(crate) async fn history(
         at.value.what.retain(|entry| has_no_details(&entry.what));
     }
     let names = Names::new(at.value.devices);
-    let entries = at.value.what.iter();
-    let phone = |entry| phones::name_in_history(&library, &id, entry);
-    let entries = entries
-        .map(|entry| HistoryItem::new(entry, &names, phone(entry)))
-        .collect();
+    let mut entries = Vec::new();
+    for entry in &at.value.what {
+        let phone = phones::name_in_history(&library, &id, entry);
+        entries.push(HistoryItem::new(entry, entries.last(), &names, phone));
+    }
     Ok(Json(History {
         height: at.height,
         entries,

@@ -4,7 +4,7 @@ use axum::Json;
 use axum::extract::State;
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::bodies;
-use kinfolio_api_types::labels::Defined;
+use kinfolio_api_types::change::EditsDone;
 use kinfolio_api_types::places::{OwnPlaceBody, OwnPlaces, PlaceOffers, PlaceReviews, PlaceTree};
 use kinfolio_library::catalog::PlaceChange;
 use kinfolio_library::{Library, places, query};
@@ -74,12 +74,12 @@ pub(crate) async fn place_offers(
     post,
     path = "/api/v1/own-places",
     tag = "organise",
-    responses((status = 200, body = Defined))
+    responses((status = 200, body = EditsDone))
 ))]
 pub(crate) async fn add_own_place(
     State(library): State<Library>,
     extract::Json(body): extract::Json<OwnPlaceBody>,
-) -> Result<Json<Defined>, Problem> {
+) -> Result<Json<EditsDone>, Problem> {
     change(&library, None, Some(body)).await
 }
 
@@ -89,13 +89,13 @@ pub(crate) async fn add_own_place(
     path = "/api/v1/own-places/{name}",
     tag = "organise",
     params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
-    responses((status = 200, body = Defined))
+    responses((status = 200, body = EditsDone))
 ))]
 pub(crate) async fn change_own_place(
     State(library): State<Library>,
     Segment(name): Segment<String>,
     extract::Json(body): extract::Json<OwnPlaceBody>,
-) -> Result<Json<Defined>, Problem> {
+) -> Result<Json<EditsDone>, Problem> {
     change(&library, Some(name), Some(body)).await
 }
 
@@ -105,12 +105,12 @@ pub(crate) async fn change_own_place(
     path = "/api/v1/own-places/{name}",
     tag = "organise",
     params(("name" = String, Path, description = "percent-encoded, `/` as `%2F`")),
-    responses((status = 200, body = Defined))
+    responses((status = 200, body = EditsDone))
 ))]
 pub(crate) async fn remove_own_place(
     State(library): State<Library>,
     Segment(name): Segment<String>,
-) -> Result<Json<Defined>, Problem> {
+) -> Result<Json<EditsDone>, Problem> {
     change(&library, Some(name), None).await
 }
 
@@ -118,7 +118,7 @@ async fn change(
     library: &Library,
     from: Option<String>,
     to: Option<OwnPlaceBody>,
-) -> Result<Json<Defined>, Problem> {
+) -> Result<Json<EditsDone>, Problem> {
     let to = to.map(Into::into);
     Ok(Json(
         places::change(library, PlaceChange { from, to })

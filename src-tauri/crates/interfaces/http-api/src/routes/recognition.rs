@@ -83,6 +83,7 @@ pub(crate) async fn decide_faces(
         state: done.settled.into(),
         height: done.height,
         photos: done.photos,
+        action: done.action.map(|id| id.to_string()),
         group: group.map(|id| id.to_string()),
     }))
 }

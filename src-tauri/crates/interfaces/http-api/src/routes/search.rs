@@ -42,7 +42,13 @@ pub(crate) async fn search(
             SortBy::Relevance => Sort::Relevance,
         }),
     };
-    let searcher = library.searcher();
+    let zone = params.zone.map(|zone| {
+        query::parse_zone(&zone).ok_or_else(|| {
+            let detail = "`zone` must be a time zone such as Europe/Berlin or +02:00";
+            Problem::bad_request("bad_parameter", detail)
+        })
+    });
+    let searcher = &library.searcher().in_zone(zone.transpose()?);
     let mut found = if params.guesses {
         query::guesses(searcher, wanted.clone()).await?
     } else {

@@ -69,7 +69,7 @@ async fn one_undo_reverts_all_parts() {
     let done = write(&library, parts, 3, 3).await.unwrap();
     assert_eq!(done.photos, 3);
     assert_eq!(ratings(&library, &photos), [5, 5, 5]);
-    assert_eq!(undo::undo(&library).await.unwrap().undone, 3);
+    assert_eq!(undo::undo(&library, None).await.unwrap().undone, 3);
     assert_eq!(ratings(&library, &photos), [0, 0, 0]);
     library.close().await;
 }
@@ -85,7 +85,7 @@ async fn a_failed_part_says_how_much_was_changed() {
     assert_eq!(error.code().name(), "partly_changed");
     assert!(error.to_string().contains("about 33 %"), "{error}");
     assert_eq!(ratings(&library, &photos), [5, 0, 0]);
-    assert_eq!(undo::undo(&library).await.unwrap().undone, 1);
+    assert_eq!(undo::undo(&library, None).await.unwrap().undone, 1);
     assert_eq!(ratings(&library, &photos), [0, 0, 0]);
     library.close().await;
 }
@@ -98,7 +98,7 @@ async fn without_a_quorum_all_parts_are_pending() {
     let done = write(&library, parts, 3, 3).await.unwrap();
     assert_eq!(done.settled, submit::CommitState::Pending);
     assert_eq!(ratings(&library, &photos), [5, 5, 5]);
-    assert_eq!(undo::undo(&library).await.unwrap().undone, 3);
+    assert_eq!(undo::undo(&library, None).await.unwrap().undone, 3);
     assert_eq!(ratings(&library, &photos), [0, 0, 0]);
     library.close().await;
 }

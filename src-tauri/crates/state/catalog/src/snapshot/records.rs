@@ -187,14 +187,17 @@ pub(super) fn entry(
             let raw = words()?.ok_or(CatalogError::Row("edits"))?;
             HistoryEvent::Reread(Box::new(reread_metadata(&raw)?))
         }
-        HistoryKind::Changed { unseen, .. } => {
+        HistoryKind::Changed { unseen, before } => {
             let raw = words()?.ok_or(CatalogError::Row("edits"))?;
             let Some(LibraryEdit::Change { change, .. }) = decode(&raw) else {
                 return Err(CatalogError::Row("edits"));
             };
             let unseen = unseen.into_iter().map(row::UnseenRow::written).collect();
-            let change = Box::new(change);
-            HistoryEvent::Changed { change, unseen }
+            HistoryEvent::Changed {
+                is_kept: change.trash == Some(false) && !before.was_trashed(),
+                change: Box::new(change),
+                unseen,
+            }
         }
     };
     Ok(HistoryEntry {

@@ -19,6 +19,36 @@ impl View {
         name.map(|name| self.action(name)).transpose()
     }
 
+    /// An action, unless it is unknown or was undone.
+    pub fn undoable_action(&self, name: ActionName) -> Result<Option<Action>, CatalogError> {
+        let is_known = !self.steps(name)?.is_empty();
+        is_known.then(|| self.action(name)).transpose()
+    }
+
+    /// The later actions of the same device that wrote to an action's files and changed nothing, the last one first.
+    /// They have to be undone before it. For example, a photo that was moved to the trash twice stays there otherwise.
+    pub fn idle_after(&self, name: ActionName) -> Result<Vec<ActionName>, CatalogError> {
+        let Some(&(at, _)) = self.steps(name)?.last() else {
+            return Ok(Vec::new());
+        };
+        let files_of = |name| -> Result<BTreeSet<FileHash>, CatalogError> {
+            let edits = self.repetition(name)?;
+            Ok(edits
+                .iter()
+                .flat_map(LibraryEdit::changed_files)
+                .copied()
+                .collect())
+        };
+        let files = files_of(name)?;
+        let mut idle = Vec::new();
+        for later in self.shown.actions_after(name.device, at)? {
+            if self.changed_nothing(later)? && !files_of(later)?.is_disjoint(&files) {
+                idle.push(later);
+            }
+        }
+        Ok(idle)
+    }
+
     /// The actions after [`View::last_action`], the last one first, and that action. They changed nothing, but are the
     /// last writers of their values, so they have to be undone before it.
     pub fn to_undo(
@@ -100,7 +130,7 @@ impl View {
     }
 
     /// Whether an action only wrote values that its photos had already.
-    fn changed_nothing(&self, name: ActionName) -> Result<bool, CatalogError> {
+    pub fn changed_nothing(&self, name: ActionName) -> Result<bool, CatalogError> {
         let mut has_photos = false;
         for (at, added) in self.steps(name)? {
             if added.is_some() {

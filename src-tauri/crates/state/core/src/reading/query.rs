@@ -12,11 +12,14 @@
 //! A search guesses what a person means, because the person looks at its results. Every other query matches
 //! [exactly](Query::exactly), unless it begins with [`AS_SHOWN`].
 
+mod as_shown;
 mod overviews;
 
 use std::sync::Arc;
 
 use futures_util::future::BoxFuture;
+use jiff::Zoned;
+use jiff::tz::TimeZone;
 use kinfolio_catalog::{FieldType, FileHash, Naming, Part, PhotoFile, View};
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_search::{Query, Recognised, folded};
@@ -26,7 +29,10 @@ use crate::error::{LibraryError, Result};
 use crate::household::settings::{self, settings};
 use crate::services::Findings;
 use crate::{Core, messages};
+pub(super) use as_shown::split_as_shown;
+use as_shown::zone_of;
 
+pub use as_shown::{AS_SHOWN, parse_zone};
 pub use kinfolio_search::map::ZOOM_MAX;
 pub use kinfolio_search::{
     Alternative, Cluster, Facets, Meaning, Periods, Phrase, PlaceNode, QueryError, Sort, Understood,
@@ -36,22 +42,24 @@ pub use overviews::{Clusters, album_periods, cameras, clusters, place_tree, plac
 /// Most photos on one page.
 pub const SEARCH_LIMIT_MAX: u32 = 20_000;
 
-/// Begins a query that means the photos which a search for the rest shows. It is not part of the grammar, so the search
-/// of a smart album cannot contain it.
-pub const AS_SHOWN: &str = "match:shown ";
-
 /// What a search needs: the library, and the findings of recognition. Clones share both.
 #[derive(Clone, derive_more::Deref)]
 pub struct Searcher {
     #[deref]
     core: Core,
     pub(crate) findings: Arc<dyn Findings>,
+    /// Where the person is who searches, if that is known.
+    zone: Option<TimeZone>,
 }
 
 impl Searcher {
     /// Searches in this library.
     pub fn new(core: Core, findings: Arc<dyn Findings>) -> Self {
-        Self { core, findings }
+        Self {
+            core,
+            findings,
+            zone: None,
+        }
     }
 
     /// See [`Findings::unanalysed`].
@@ -71,10 +79,24 @@ impl Searcher {
     /// The same search, with or without hidden photos.
     #[must_use]
     pub fn showing_hidden(&self, shows_hidden: bool) -> Self {
-        Self::new(
-            self.core.showing_hidden(shows_hidden),
-            self.findings.clone(),
-        )
+        Self {
+            core: self.core.showing_hidden(shows_hidden),
+            ..self.clone()
+        }
+    }
+
+    /// The same search for a person in this zone, if one is given. Shortly after midnight in Berlin, `today` must not
+    /// mean the day that a server in London still has.
+    #[must_use]
+    pub fn in_zone(&self, zone: Option<TimeZone>) -> Self {
+        Self {
+            zone: zone.or_else(|| self.zone.clone()),
+            ..self.clone()
+        }
+    }
+
+    fn now(&self) -> Zoned {
+        now_in(self, self.zone.clone())
     }
 }
 
@@ -139,6 +161,7 @@ pub struct Found {
 /// The query is invalid ([`LibraryError::BadQuery`] says where and why), or the index fails.
 pub fn search(searcher: &Searcher, mut wanted: Wanted) -> BoxFuture<'_, Result<Found>> {
     Box::pin(async move {
+        let searcher = &searcher.in_zone(zone_of(&wanted.query));
         wanted = wanted.without_as_shown();
         wanted.query = spelled_out(searcher, &wanted.query, wanted.forms);
         let query = parse_request(searcher, &wanted).await?;
@@ -153,6 +176,7 @@ pub fn search(searcher: &Searcher, mut wanted: Wanted) -> BoxFuture<'_, Result<F
 /// # Errors
 /// As [`search`], and there may be no model.
 pub async fn guesses(searcher: &Searcher, mut wanted: Wanted) -> Result<Found> {
+    let searcher = &searcher.in_zone(zone_of(&wanted.query));
     wanted = wanted.without_as_shown();
     wanted.forms = true;
     wanted.query = spelled_out(searcher, &wanted.query, true);
@@ -177,6 +201,7 @@ pub async fn shorter(
     wanted: &Wanted,
     with_guesses: bool,
 ) -> Result<Vec<(Alternative, u64)>> {
+    let searcher = &searcher.in_zone(zone_of(&wanted.query));
     let wanted = &wanted.clone().without_as_shown();
     let mut helpful = Vec::new();
     for shorter in parse_request(searcher, wanted)
@@ -200,39 +225,37 @@ pub async fn shorter(
     Ok(helpful)
 }
 
-/// The query without [`AS_SHOWN`], and whether it began with that.
-pub(super) fn split_as_shown(text: &str) -> (&str, bool) {
-    let rest = text.strip_prefix(AS_SHOWN);
-    (rest.unwrap_or(text), rest.is_some())
-}
-
 /// Replaces phrases such as "added this week" and the names of phones by the fields that they stand for. That is done
 /// only for a query from the search box.
-fn spelled_out(core: &Core, text: &str, has_forms: bool) -> String {
+fn spelled_out(searcher: &Searcher, text: &str, has_forms: bool) -> String {
     let names_matching = text.replace("match:unarchived ", "").contains("match:");
     let is_of_box = text.contains("match:positions ") || has_forms && !names_matching;
     if !is_of_box {
         return text.to_owned();
     }
     let phones = || {
-        settings(core)
+        settings(searcher)
             .tokens
             .into_values()
             .filter(|token| token.scope.is_phone())
             .map(|token| token.name)
             .collect()
     };
-    kinfolio_search::query::with_arrivals_spelled_out(text, local_now(core).date(), phones)
+    kinfolio_search::query::with_arrivals_spelled_out(text, searcher.now().date(), phones)
 }
 
-/// The time at which a query is typed.
-pub fn local_now(core: &Core) -> jiff::Zoned {
-    kinfolio_environment::now().to_zoned(settings::zone(core, None))
+/// The time at which a query is typed, unless the person has said in which zone.
+pub fn local_now(core: &Core) -> Zoned {
+    now_in(core, None)
+}
+
+fn now_in(core: &Core, zone: Option<TimeZone>) -> Zoned {
+    kinfolio_environment::now().to_zoned(settings::zone(core, zone))
 }
 
 /// Parses the query of a request, applies the request's options, and interprets the query's words.
 async fn parse_request(searcher: &Searcher, wanted: &Wanted) -> Result<Query> {
-    let query = parse(searcher, &wanted.query)?;
+    let query = parse_at(searcher, &wanted.query, &searcher.now())?;
     let query = if wanted.without_archive {
         query.without_archive()
     } else {
@@ -293,8 +316,10 @@ pub fn term(field: &str, value: &str) -> String {
 
 /// Parses a query. Custom fields in it must be defined and have a matching type.
 pub fn parse(core: &Core, text: &str) -> Result<Query> {
-    let (text, _) = split_as_shown(text);
-    let now = local_now(core);
+    parse_at(core, split_as_shown(text).0, &now_in(core, zone_of(text)))
+}
+
+fn parse_at(core: &Core, text: &str, now: &Zoned) -> Result<Query> {
     let query = Query::typed(text, now.date()).map_err(LibraryError::BadQuery)?;
     let query = query.at_offset(1_000 * i64::from(now.offset().seconds()));
     let wrong = |at, message| Err(LibraryError::BadQuery(QueryError { at, said: message }));
@@ -365,9 +390,10 @@ fn prepare<'a>(
     naming: Naming,
 ) -> BoxFuture<'a, Result<Query>> {
     Box::pin(async move {
+        let searcher = &searcher.in_zone(zone_of(text));
         let (text, is_as_shown) = split_as_shown(text);
         let text = &spelled_out(searcher, text, is_as_shown);
-        let query = parse(searcher, text)?;
+        let query = parse_at(searcher, text, &searcher.now())?;
         let query = if is_as_shown {
             query.with_forms()
         } else {

@@ -3,7 +3,9 @@
 
 use bytes::Bytes;
 use futures_util::future::BoxFuture;
-use kinfolio_catalog::{EditContext, EditId, FileHash, LibraryEdit, PhotoChange, SettingsChange};
+use kinfolio_catalog::{
+    ActionId, EditContext, EditId, FileHash, LibraryEdit, PhotoChange, SettingsChange,
+};
 use kinfolio_node::Receipt;
 
 use crate::Core;
@@ -30,6 +32,8 @@ pub struct Done {
     pub height: u64,
     /// Number of changed photos.
     pub photos: u64,
+    /// The id by which it can be undone. `None` if it cannot, or if nothing was written.
+    pub action: Option<ActionId>,
 }
 
 impl Done {
@@ -39,6 +43,7 @@ impl Done {
             settled: CommitState::Committed,
             height: core.projection().height(),
             photos: 0,
+            action: None,
         }
     }
 }
@@ -61,6 +66,7 @@ impl Sent {
             settled: self.settled,
             height: self.height,
             photos,
+            action: None,
         }
     }
 }
