@@ -10,7 +10,7 @@ import type { Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { gazetteer } from './src/map/gazetteer.ts';
 import { pack } from './src/map/packed.ts';
-import { knownTowns } from './src/map/place-file.ts';
+import { knownAreas, knownTowns } from './src/map/place-file.ts';
 import { projected, type Waters, type World } from './src/map/world.ts';
 
 // The same variable as for `kinfolio serve`.
@@ -45,7 +45,7 @@ function sharedMark(): Plugin {
   };
 }
 
-/** Makes the map's files of the atlas and of the library's towns; their addresses are `virtual:world/…`. */
+/** Makes the map's files of the atlas and of the library's places; their addresses are `virtual:world/…`. */
 function worldMaps(): Plugin {
   const PREFIX = 'virtual:world/';
   const read = (path: string) => readFileSync(new URL(`node_modules/${path}`, import.meta.url), 'utf8');
@@ -56,6 +56,7 @@ function worldMaps(): Plugin {
     coarse: () => countries('countries-50m'),
     fine: () => countries('countries-10m'),
     towns: () => gazetteer(knownTowns()),
+    areas: () => new TextEncoder().encode(JSON.stringify(knownAreas())),
   };
   const isFile = (name: string): name is keyof typeof FILES => name in FILES;
   const made = new Map<string, Uint8Array>();

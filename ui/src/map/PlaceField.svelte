@@ -1,10 +1,11 @@
 <script lang="ts">
+  import { getConnection } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import OfferField from '../design/OfferField.svelte';
   import { t } from '../i18n/i18n';
   import { base } from './base.svelte';
-  import type { TownSearch } from './town-search';
-  import { placesLike, type Place } from './places';
+  import { boxOf } from './clusters';
+  import { placesLike, type Family, type Place, type Sources } from './places';
 
   interface Props {
     testid: string;
@@ -20,28 +21,43 @@
 
   const { testid, onchoose, onenter, onleave, floats = false }: Props = $props();
 
+  const { backend } = getConnection();
+
   const OFFERED_MAX = 7;
+  /** At this zoom, a group of photos is at most 40 km wide. */
+  const VISITED_ZOOM = 8;
 
   let field: ReturnType<typeof OfferField<Place>>;
   let typed = $state('');
-  let townSearch = $state.raw<TownSearch | null>(null);
+  let names = $state.raw<Pick<Sources, 'towns' | 'areas'>>({ towns: null, areas: null });
+  let family = $state.raw<Family | null>(null);
   let fault = $state<string | null>(null);
 
-  const offered = $derived(placesLike(typed, base.fullest, townSearch, OFFERED_MAX));
+  const offered = $derived(placesLike(typed, { ...names, atlas: base.fullest, family }, OFFERED_MAX));
   const note = $derived.by(() => {
     if (typed.trim() === '' || offered.length > 0) return undefined;
     if (fault !== null) return t('map.find.failed', { reason: fault });
-    return t(townSearch ? 'map.find.none' : 'map.find.busy');
+    return t(names.towns ? 'map.find.none' : 'map.find.busy');
   });
 
   /** Loads the place names when the field first gets the focus. After an error, the next focus tries again. */
   async function read() {
     try {
       fault = null;
-      townSearch ??= await base.townSearch();
+      const [towns, areas] = await Promise.all([base.townSearch(), base.areaSearch()]);
+      names = { towns, areas };
     } catch (error) {
       fault = messageOf(error);
     }
+  }
+
+  /** These change, so each focus reads them. If the library does not answer, other places are still found. */
+  async function readFamily() {
+    const [places, world] = await Promise.all([
+      backend.ownPlaces().catch(() => []),
+      backend.map([-90, -180, 90, 180], VISITED_ZOOM, new AbortController().signal).catch(() => null),
+    ]);
+    family = { places, visited: world?.clusters.map(({ bbox }) => boxOf(bbox)) ?? [] };
   }
 
   function take(place: Place | undefined): boolean {
@@ -66,7 +82,7 @@
   keyOf={({ key }) => key}
   titleOf={({ name, where }) => (where === '' ? name : `${name}, ${where}`)}
   ontake={take}
-  onfocus={() => void read()}
+  onfocus={() => void Promise.all([read(), readFamily()])}
   onenter={(took) => {
     if (!took) onenter?.();
   }}

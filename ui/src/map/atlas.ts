@@ -1,8 +1,11 @@
 /** Loads the map data from static files. It parses them in small steps, so that the page stays responsive. */
+import areasUrl from 'virtual:world/areas';
 import coarseUrl from 'virtual:world/coarse';
 import fineUrl from 'virtual:world/fine';
 import townsUrl from 'virtual:world/towns';
 import { texts } from '../i18n/i18n';
+import { AreaSearch } from './area-search';
+import type { KnownArea } from './place-file';
 import { TownSearch } from './town-search';
 import { unpack, type Atlas } from './packed';
 import { TownIndex } from './town-index';
@@ -26,6 +29,10 @@ export async function gazetteer(): Promise<Gazetteer> {
 
 export function townSearch({ all }: Gazetteer): Promise<TownSearch> {
   return TownSearch.of(all, pauses());
+}
+
+export async function areaSearch(): Promise<AreaSearch> {
+  return new AreaSearch(JSON.parse(new TextDecoder().decode(await read(areasUrl))) as KnownArea[]);
 }
 
 async function read(url: string): Promise<ArrayBuffer> {

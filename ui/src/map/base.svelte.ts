@@ -1,5 +1,6 @@
 /** The base map: shapes and towns, loaded on demand. */
 import { messageOf } from '../backend/backend';
+import type { AreaSearch } from './area-search';
 import type { Detail } from './atlas';
 import type { TownSearch } from './town-search';
 import type { Atlas } from './packed';
@@ -30,6 +31,7 @@ export class Base {
 
   private towns: Promise<Gazetteer> | null = null;
   private names: Promise<TownSearch> | null = null;
+  private areas: Promise<AreaSearch> | null = null;
   private levels = $state.raw<Partial<Record<Detail, Atlas>>>({});
   private readonly asked = new Set<Detail>();
 
@@ -61,6 +63,17 @@ export class Base {
   townSearch(): Promise<TownSearch> {
     this.names ??= this.readNames();
     return this.names;
+  }
+
+  /** The same for regions, islands and sights. */
+  areaSearch(): Promise<AreaSearch> {
+    this.areas ??= reader()
+      .then(({ areaSearch }) => areaSearch())
+      .catch((error: unknown) => {
+        this.areas = null;
+        throw error;
+      });
+    return this.areas;
   }
 
   private async readNames(): Promise<TownSearch> {

@@ -87,6 +87,17 @@ describe('the location dialog', () => {
     expect(lon).toBeCloseTo((west + east) / 2, 1);
   });
 
+  it('finds a place that the family has named', async () => {
+    const { backend } = await ask(({ position }) => !position);
+    backend.ownPlaces.mockResolvedValue([{ name: 'Garden', position: [52.5, 13.4], radius_m: 50 }]);
+    const name = screen.getByTestId('ask-find');
+    await fireEvent.focus(name);
+    await fireEvent.input(name, { target: { value: 'gard' } });
+    await screen.findByText('Your own place');
+    await fireEvent.keyDown(name, { key: 'Enter' });
+    await waitFor(() => expect(field().value).toBe('52.50000, 13.40000'));
+  });
+
   it('finds a place by its name', async () => {
     const { backend, photos } = await ask(({ position }) => !position);
     const name = screen.getByTestId('ask-find');

@@ -1,4 +1,5 @@
 /** Real towns with more than 15,000 people, for tests. */
+import { AreaSearch } from './area-search';
 import { knownTowns } from './place-file';
 import { TownSearch } from './town-search';
 import { gazetteer } from './gazetteer';
@@ -18,6 +19,7 @@ export function emptyWorld() {
   return {
     atlas: () => Promise.resolve({ land: [], borders: [], labels: [] }),
     gazetteer: async () => ({ all, index: await TownIndex.of(all, () => undefined) }),
+    areaSearch: () => new AreaSearch([]),
     townSearch: () => TownSearch.of(all, () => undefined),
   };
 }

@@ -14,6 +14,10 @@ export interface TownResult {
   position: Position;
   /** The zoom from which the map shows the name. */
   zoom: number;
+  /** Whether the typed text is a whole name of it. */
+  isWhole: boolean;
+  /** Whether it has at least 100,000 people, or is a capital of some size. */
+  isCity: boolean;
 }
 
 /** The number of towns that are indexed in one step. */
@@ -61,7 +65,7 @@ export class TownSearch {
     const space = typed.trim().lastIndexOf(' ');
     if (found.length === 0 && country === undefined && space > 0)
       return this.find(`${typed.trim().slice(0, space)},${typed.trim().slice(space)}`, max);
-    return this.told(found.slice(0, max));
+    return this.told(found.slice(0, max), withoutDots(name));
   }
 
   private matches(name: string, country: string | undefined): number[] {
@@ -103,13 +107,17 @@ export class TownSearch {
     };
   }
 
-  private told(found: readonly number[]): TownResult[] {
+  private told(found: readonly number[], letters: string): TownResult[] {
     const answers = found.map((town) => ({
       town,
       name: this.towns.name(town),
       country: namesOf({ code: this.towns.country(town), name: '' })[0] ?? '',
       position: toPosition(this.towns.at(town)),
       zoom: this.towns.from(town),
+      isWhole: [this.towns.name(town), ...this.towns.namesOf(town)].some(
+        (name) => withoutDots(plain(name)) === letters,
+      ),
+      isCity: this.towns.size(town) < 2,
     }));
     return answers.map((answer) => {
       const twins = answers.filter(({ name, country }) => name === answer.name && country === answer.country);

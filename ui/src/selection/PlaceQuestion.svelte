@@ -75,8 +75,8 @@
   }
 
   /**
-   * Sets the pin on a place that was found by name, and zooms in for adjustments. For a country, the user has to choose
-   * a place in it.
+   * Sets the pin on a place that was found by name, and zooms in for adjustments. For a country or a region, the user
+   * has to choose a place in it.
    */
   function go({ position: at, zoom, bounds }: Place) {
     if (bounds) {
