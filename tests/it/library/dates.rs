@@ -49,7 +49,7 @@ fn a_year_before_1000_is_refused() {
     let client = node.client();
     let id = upload(&client, "a.txt", b"a");
     for date in ["0000", "0000-07", "0074-07-14", "0999-07-14T10:00:00"] {
-        change(&client, &id, &json!({ "taken_at": date })).is_problem(400, "bad_change");
+        change(&client, &id, &json!({ "taken_at": date })).is_problem(422, "bad_change");
     }
 }
 

@@ -39,7 +39,7 @@
 
   function onKept(index: number, done: Bulk, merged: number) {
     const names = done.stayed?.map((name) => texts.isolated(name)).join(', ');
-    editing.undoable(names ? t('alike.stayed', { names }) : t('alike.done', { count: merged }), done.state);
+    editing.undoable(names ? t('alike.stayed', { names }) : t('alike.done', { count: merged }), done);
     void goOn(index);
   }
 

@@ -1,6 +1,6 @@
 /** Changes to photos, albums and tags, and undoing them. */
 import { codeOf, messageOf } from '../backend/backend';
-import type { EditState } from '../backend/types';
+import type { Undoable } from '../backend/types';
 import { redoneLine, undoneLine } from '../history/change-texts';
 import { Conflicts } from '../household/conflicts.svelte';
 import { t, texts } from '../i18n/i18n';
@@ -25,7 +25,7 @@ export class Editing {
 
   private readonly isLastAction: () => boolean;
 
-  /** `isLastAction` says whether an undo would revert the action that has just finished. */
+  /** `isLastAction` says whether the action that has just finished is the last one that was made here. */
   constructor(connection: Connection, notices: Notices, browsing: Browsing, isLastAction: () => boolean) {
     this.connection = connection;
     this.notices = notices;
@@ -50,7 +50,7 @@ export class Editing {
       inTrash: () => browsing.inTrash,
       left: (opened) => void (opened && viewer.moveOn(opened)),
       notify: (text, tone, action) => notices.notify(text, tone, action),
-      undoable: (text, state) => this.undoable(text, state),
+      undoable: (text, done) => this.undoable(text, done),
       trouble,
     });
   }
@@ -60,12 +60,11 @@ export class Editing {
     change().catch((error: unknown) => this.notices.notify(whyUnchanged(error)));
   }
 
-  /** Reports a finished change and whether it is still pending. Offers to undo it while it is the last one. */
-  undoable(text: string, state: EditState): void {
+  /** Reports a finished change and whether it is still pending. Offers to undo exactly that change. */
+  undoable(text: string, { state, action }: Undoable): void {
     const waits = state === 'pending' ? ` ${t('undo.waits')}` : '';
-    const offered = this.isLastAction();
-    const undo = { label: t('command.undo'), run: () => void this.undo() };
-    this.notices.notify(text + waits, 'done', offered ? undo : null, offered);
+    const undo = { label: t('command.undo'), run: () => void this.undo(action), undoes: this.isLastAction() };
+    this.notices.notify(text + waits, 'done', action ? undo : null);
   }
 
   /** Undoes the last action: the one that a notice offers to undo, or else the last one of this device. */
@@ -76,20 +75,22 @@ export class Editing {
     offer.action?.run();
   }
 
-  /** Undoes the last action of this device for the whole household, and reports what was undone. */
-  async undo(agreed = false): Promise<void> {
-    if (this.organise.isArrangedLast) {
+  /** Undoes this action, or else the last one of this device, for the whole household. Reports what was undone. */
+  async undo(action?: string, agreed = false): Promise<void> {
+    if (!action && this.organise.isArrangedLast) {
       this.organise.isArrangedLast = false;
       return this.notices.notify(t('undo.arrangement'));
     }
-    if (!agreed && (await this.asksFirst())) return;
+    if (!agreed && (await this.asksFirst(action))) return;
     try {
-      const undone = undoneLine(await this.connection.backend.undo());
-      // Their text is no longer true.
-      this.notices.dismissDone();
-      this.notices.notify(undone, 'done', { label: t('command.redo'), run: () => void this.redo() }, true);
+      const done = await this.connection.backend.undo(action);
+      // One of them is no longer true. The notice of a named action has gone with its button.
+      if (!action) this.notices.dismissDone();
+      const redo = { label: t('command.redo'), run: () => void this.redo(done.action) };
+      this.notices.notify(undoneLine(done), 'done', redo, true);
     } catch (error) {
-      if (codeOf(error) === 'nothing_to_undo') this.notices.notify(t('undo.nothing'), 'done');
+      if (codeOf(error) === 'nothing_to_undo')
+        this.notices.notify(t(action ? 'undo.already' : 'undo.nothing'), 'done');
       else {
         this.notices.notify(t('undo.failed', { reason: messageOf(error) }));
         this.connection.trouble(error);
@@ -97,14 +98,13 @@ export class Editing {
     }
   }
 
-  /** Repeats what was undone last, and reports it. */
-  async redo(): Promise<void> {
+  /** Repeats what was undone last, and reports it. With `action`, it repeats no other one. */
+  async redo(action?: string): Promise<void> {
     try {
-      const done = await this.connection.backend.redo();
-      // Their text is no longer true.
-      this.notices.dismissDone();
+      const done = await this.connection.backend.redo(action);
+      if (!action) this.notices.dismissDone();
       if (done.undone === 0 && !done.label) this.notices.notify(t('redo.none'), 'done');
-      else this.undoable(redoneLine(done), done.state);
+      else this.undoable(redoneLine(done), done);
     } catch (error) {
       if (codeOf(error) === 'nothing_to_redo') this.notices.notify(t('redo.nothing'), 'done');
       else this.notices.notify(t('redo.failed', { reason: messageOf(error) }));
@@ -127,15 +127,19 @@ export class Editing {
    * Whether the user has to confirm the undo: it would bring back photos without their files, or revert something that
    * nobody here did. A phone shares the last action with the person at the computer.
    */
-  private async asksFirst(): Promise<boolean> {
+  private async asksFirst(action?: string): Promise<boolean> {
     // If this fails, so does the undo itself, which reports the error.
-    const foreseen = await this.connection.backend.undoing().catch(() => null);
-    if (!foreseen || !(foreseen.gone || foreseen.reread || this.connection.phone.about)) return false;
+    const foreseen = await this.connection.backend.undoing(action).catch(() => null);
+    const mayBeOthers = !action && this.connection.phone.about;
+    if (!foreseen || !(foreseen.gone || foreseen.reread || mayBeOthers)) return false;
     const names = texts.list(foreseen.gone_names.map(texts.isolated), 'conjunction');
     const text = foreseen.gone
       ? t('undo.gone', { count: foreseen.gone, names })
       : t(foreseen.reread ? 'undo.reread.ask' : 'phones.undo', { count: foreseen.photos });
-    this.notices.notify(text, 'warning', { label: t('undo.gone.go'), run: () => void this.undo(true) });
+    this.notices.notify(text, 'warning', {
+      label: t('undo.gone.go'),
+      run: () => void this.undo(foreseen.action, true),
+    });
     return true;
   }
 }

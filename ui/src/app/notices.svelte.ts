@@ -14,11 +14,11 @@ export interface Notice {
   action: {
     label: string;
     run: () => void;
-    /** Whether the action undoes something that the library cannot undo. Ctrl+Z runs it too, until the next action. */
+    /** Whether Ctrl+Z runs it too. That lasts until the next action. */
     undoes?: boolean;
   } | null;
-  /** Whether the action undoes or redoes the last change. */
-  undoes?: boolean;
+  /** Whether the action redoes a change, which is possible only until the next one. */
+  redoes?: boolean;
 }
 
 export class Notices {
@@ -30,12 +30,12 @@ export class Notices {
     text: string,
     tone: Notice['tone'] = 'warning',
     action: Notice['action'] = null,
-    undoes = false,
+    redoes = false,
   ): void {
     const id = ++this.lastId;
     const others = this.list.filter((notice) => notice.text !== text && notice.tone !== 'asks');
     const waiting = this.list.filter((notice) => notice.tone === 'asks');
-    this.list = [...waiting, ...others.slice(1 - NOTICES_MAX), { id, text, tone, action, undoes }];
+    this.list = [...waiting, ...others.slice(1 - NOTICES_MAX), { id, text, tone, action, redoes }];
     setTimeout(() => this.dismiss(id), NOTICE_MS);
   }
 
@@ -55,11 +55,11 @@ export class Notices {
     this.list = this.list.filter((notice) => notice.tone !== 'done');
   }
 
-  /** Removes the undo buttons from notices: another action is now the last one. */
+  /** Another action is now the last one, so Ctrl+Z means that, and nothing can be redone. Undo buttons stay. */
   withdrawUndo(): void {
-    if (!this.list.some(({ undoes, action }) => undoes || action?.undoes)) return;
+    if (!this.list.some(({ redoes, action }) => redoes || action?.undoes)) return;
     this.list = this.list.map((notice) => {
-      if (notice.undoes) return { ...notice, action: null, undoes: false };
+      if (notice.redoes) return { ...notice, action: null, redoes: false };
       return notice.action ? { ...notice, action: { ...notice.action, undoes: false } } : notice;
     });
   }

@@ -129,9 +129,9 @@ export class HttpClient {
 
   search = async (
     q: string,
-    { limit, cursor, sort = 'newest', forms = false, guesses, archived, signal }: SearchOptions,
+    { limit, cursor, sort = 'newest', forms = false, guesses, archived, zone, signal }: SearchOptions,
   ): Promise<SearchPage> => {
-    const query = { q, limit, sort, cursor: cursor ?? undefined, group, forms, guesses, archived };
+    const query = { q, limit, sort, cursor: cursor ?? undefined, group, forms, guesses, archived, zone };
     return pageOf(await data(api.GET('/api/v1/search', { params: { query }, signal })));
   };
 
@@ -217,14 +217,14 @@ export class HttpClient {
   /** Every edit of a photo, oldest first. */
   history = async (id: string) => (await data(api.GET('/api/v1/photos/{id}/history', at({ id })))).entries;
 
-  /** Undoes this device's last action for the whole household. Throws `nothing_to_undo` if there is none. */
-  undo = () => data(api.POST('/api/v1/undo'));
+  /** Undoes this action, or else this device's last one, for the whole household. May throw `nothing_to_undo`. */
+  undo = (action?: string) => data(api.POST('/api/v1/undo', { params: { query: { action } } }));
 
-  /** Repeats what was undone last. Throws `nothing_to_redo` after any other action. */
-  redo = () => data(api.POST('/api/v1/redo'));
+  /** Repeats what was undone last. Throws `nothing_to_redo` after any other action, or if that is not `action`. */
+  redo = (action?: string) => data(api.POST('/api/v1/redo', { params: { query: { action } } }));
 
-  /** A preview of the next undo, with the number of photos whose original is gone. */
-  undoing = () => data(api.GET('/api/v1/undo'));
+  /** A preview of an undo, with the number of photos whose original is gone. */
+  undoing = (action?: string) => data(api.GET('/api/v1/undo', { params: { query: { action } } }));
 
   labels = async (list: LabelList) =>
     (
@@ -251,10 +251,10 @@ export class HttpClient {
   /** Makes an own place, or changes the one with this name. */
   savePlace = (body: OwnPlaceBody, name?: string) =>
     name === undefined
-      ? state(api.POST('/api/v1/own-places', { body }))
-      : state(api.PATCH('/api/v1/own-places/{name}', { ...at({ name }), body }));
+      ? data(api.POST('/api/v1/own-places', { body }))
+      : data(api.PATCH('/api/v1/own-places/{name}', { ...at({ name }), body }));
 
-  removePlace = (name: string) => state(api.DELETE('/api/v1/own-places/{name}', at({ name })));
+  removePlace = (name: string) => data(api.DELETE('/api/v1/own-places/{name}', at({ name })));
   cameras = async () => (await data(api.GET('/api/v1/cameras'))).cameras;
   fields = async () => (await data(api.GET('/api/v1/fields'))).fields;
 

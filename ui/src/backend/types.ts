@@ -6,6 +6,7 @@
 import type {
   AlternativeBody,
   BackupLocation,
+  EditsDone,
   ExportJob,
   FacetsBody,
   FormatBody,
@@ -96,6 +97,9 @@ export type Showing = { album: string } | PhotoSelection;
 /** `[south, west, north, east]` in degrees. West is greater than east if the box crosses the date line. */
 export type Bounds = [number, number, number, number];
 
+/** The answer to a change. It has an `action` if there is something to undo. */
+export type Undoable = Pick<EditsDone, 'state' | 'action'>;
+
 export type Sort = 'newest' | 'oldest' | 'relevance';
 
 export interface SearchOptions {
@@ -105,6 +109,8 @@ export interface SearchOptions {
   guesses?: boolean;
   /** With false, archived photos are only counted. */
   archived?: boolean;
+  /** The offset from UTC that decides which day `today` is, such as `+02:00`. */
+  zone?: string;
   limit: number;
   cursor?: string | null;
   /** The default is newest first. */

@@ -111,7 +111,7 @@
   async function save() {
     if (isChanged) {
       const done = await backend.editMany({ ids: [row.id] }, { adjustments });
-      editing.undoable(t(isPlain ? 'edit.reset.done' : 'edit.saved'), done.state);
+      editing.undoable(t(isPlain ? 'edit.reset.done' : 'edit.saved'), done);
     }
     actions.dismiss();
   }

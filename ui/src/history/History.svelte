@@ -3,7 +3,7 @@
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import type { PhotoRecord } from '../viewer/record.svelte';
-  import { changeLine, deviceName, labelLine, valueText } from './change-texts';
+  import { changeLine, deviceName, keptLine, labelLine, valueText } from './change-texts';
 
   interface Props {
     record: PhotoRecord;
@@ -28,6 +28,10 @@
 
   function what(item: HistoryItem): string {
     if (item.what === 'added') return t('history.added');
+    if (item.kept && item.change)
+      return item.what === 'changed'
+        ? keptLine(item.change)
+        : t('history.kept.other', { what: changeLine(item.change) });
     if (item.what === 'added_again') return t('history.added_again');
     if (item.what === 'reread' && item.change) return t('history.reread', { what: changeLine(item.change) });
     if (item.what === 'file_changed') {

@@ -1,6 +1,6 @@
 /**
- * Tracks which action the next undo would revert. This is always the last one of this device, so a notice may offer to
- * undo its action only as long as no other follows.
+ * Tracks which action is the last one in this window. Ctrl+Z runs the Undo of a notice only as long as no other action
+ * follows, such as a rating in the viewer, which has no notice.
  */
 import type { Backend } from '../backend/backend';
 

@@ -53,6 +53,13 @@ export function changeLine(change: Change): string {
   return parts.join(' · ');
 }
 
+/** What a photo has gained by being kept in place of its look-alikes. It was not restored from anywhere. */
+export function keptLine(change: Change): string {
+  const gained = { ...change };
+  delete gained.trash;
+  return [t('history.kept'), changeLine(gained)].filter(Boolean).join(' · ');
+}
+
 /** Such as "renamed the tag “beach” to “sea”". */
 export function labelLine(label: Label): string {
   return aboutLabel('label', label);
@@ -128,8 +135,8 @@ export function deviceName(by: Pick<Written, 'device' | 'device_name'>): string 
   return by.device_name ?? by.device.slice(0, 8);
 }
 
-/** Files that belong together are one photo. */
-const photosIn = ({ undone, parts }: Undone): number => undone - (parts ?? 0) || undone;
+/** Files that belong together are one photo. The best of several look-alikes was never in the trash. */
+const photosIn = ({ undone, parts, kept }: Undone): number => undone - (parts ?? 0) - (kept ?? 0) || undone;
 
 /** The text of the notice after an undo. */
 export function undoneLine(done: Undone): string {

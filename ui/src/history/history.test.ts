@@ -37,6 +37,9 @@ describe('the message after an undo', () => {
   it('says whether photos moved into or out of the trash', () => {
     const line = (trash: boolean) => undoneLine({ ...done, undone: 11, change: { trash } });
     expect(line(true)).toBe('Undone: 11 photos restored from the trash.');
+    expect(undoneLine({ ...done, undone: 3, kept: 1, change: { trash: true } })).toBe(
+      'Undone: 2 photos restored from the trash.',
+    );
     expect(line(false)).toBe('Undone: 11 photos moved back to the trash.');
   });
 
@@ -106,6 +109,16 @@ describe('in the viewer', () => {
     backend.history.mockResolvedValue([added, ...edits]);
     backend.setPhotos([openId()], { block: 1 + changes.length });
   }
+
+  it('the history of a photo that was kept does not say that it was in the trash', async () => {
+    setHistory([{ trash: false, add_tags: ['sea'] }]);
+    const items = await backend.history(openId());
+    backend.history.mockResolvedValue(items.map((item) => ({ ...item, kept: item.what === 'changed' })));
+    const details = screen.getByTestId<HTMLDetailsElement>('history');
+    details.open = true;
+    await fireEvent(details, new Event('toggle'));
+    await screen.findByText('Chosen to keep · added tags: sea');
+  });
 
   it('the history names the phone on which a change was made', async () => {
     setHistory([{ favorite: true }]);

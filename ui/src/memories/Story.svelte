@@ -72,7 +72,7 @@
     const change = { add_albums: [albumName?.trim() ?? ''] };
     const done = await backend.editMany({ ids: story.rows.map(({ id }) => id) }, change);
     if (done.unchanged) editing.notices.notify(t('actions.unchanged'), 'done');
-    else editing.undoable(changedLine(change, done.photos), done.state);
+    else editing.undoable(changedLine(change, done.photos), done);
   }
 </script>
 

@@ -10,22 +10,25 @@ const LEFT_OUT = 'Not in memories: ';
 
 const ago = (years: number) => texts.capitalised(texts.ago(years, 'year'));
 
+/** A file or an earlier version may have given a photo the year 0000, and dates and searches need all its digits. */
+const digits = (year: number) => String(year).padStart(4, '0');
+
 /** The same date in an earlier year. `day:` leaves out photos of which only the month or the year is known. */
 export function ofDay(today: string, year: number): Subject {
   return {
     title: t('day.title'),
     subtitle: ago(Number(today.slice(0, 4)) - year),
-    albumName: texts.date(`${year}${today.slice(4)}`, { dateStyle: 'long' }),
-    among: { q: `day:${today.slice(5)} taken:${year}` },
+    albumName: texts.date(`${digits(year)}${today.slice(4)}`, { dateStyle: 'long' }),
+    among: { q: `day:${today.slice(5)} taken:${digits(year)}` },
   };
 }
 
 /** The same month in an earlier year. */
 export function ofMonth(today: string, year: number): Subject {
   return {
-    title: texts.date(`${year}${today.slice(4, 7)}`, { month: 'long', year: 'numeric' }),
+    title: texts.date(`${digits(year)}${today.slice(4, 7)}`, { month: 'long', year: 'numeric' }),
     subtitle: ago(Number(today.slice(0, 4)) - year),
-    among: { q: `day:${today.slice(5, 7)} taken:${year}` },
+    among: { q: `day:${today.slice(5, 7)} taken:${digits(year)}` },
   };
 }
 

@@ -32,13 +32,13 @@
       choose: () => browsing.show({ name }),
     })),
     ...(may('POST /api/v1/undo') ? [undo] : []),
-    ...saved.list.map(({ name, query }) => ({
-      label: name,
+    ...saved.list.map((one) => ({
+      label: one.name,
       icon: 'bookmark' as const,
-      testid: `saved-${name}`,
+      testid: `saved-${one.name}`,
       choose: () => {
         selection.clear();
-        search.type(query);
+        search.type(saved.open(one));
         search.enter();
       },
     })),

@@ -5,6 +5,7 @@
   import type { Album, AlbumChange } from '../backend/types';
   import FormDialog from '../design/FormDialog.svelte';
   import { t, texts } from '../i18n/i18n';
+  import { readable } from '../search/suggest';
   import { NAME_MAX } from './names';
   import { shownName } from './shown-name';
 
@@ -25,7 +26,7 @@
   /** The album keeps its search if the saved one is changed or removed. */
   const searches = $derived(
     album.search && !saved.list.some(({ query }) => query === album.search)
-      ? [{ name: album.search, query: album.search }, ...saved.list]
+      ? [{ name: readable(album.search, texts), query: album.search }, ...saved.list]
       : saved.list,
   );
 

@@ -64,7 +64,7 @@
       const text = isMerge
         ? t('organise.merged', { name: texts.isolated(target), count: done.photos })
         : t('organise.renamed', { from: texts.isolated(shown(from)), name: texts.isolated(target) });
-      editing.undoable(text, done.state);
+      editing.undoable(text, done);
     }
     ondone(target);
   }

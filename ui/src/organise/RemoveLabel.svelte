@@ -26,7 +26,7 @@
 
   async function remove() {
     const done = await organise.remove(list, name);
-    editing.undoable(t(`organise.${list}.removed`, { name: shown }), done.state);
+    editing.undoable(t(`organise.${list}.removed`, { name: shown }), done);
     ondone();
   }
 </script>

@@ -95,8 +95,8 @@ describe('an open album', () => {
     await screen.findByTestId('search-empty');
     await click('add-photos-suggest');
     await waitFor(() => expect(screen.getAllByTestId('add-photos-picked')).toHaveLength(4));
-    expect(backend.highlights.mock.lastCall?.[0].q).toBe(
-      'match:shown match:unarchived taken:2019-08-03..2019-08-17',
+    expect(backend.highlights.mock.lastCall?.[0].q).toMatch(
+      /^match:shown zone:\S+ match:unarchived taken:2019-08-03..2019-08-17$/,
     );
     expect(backend.editMany).not.toHaveBeenCalled();
     backend.editMany.mockRejectedValueOnce(DISK_FULL);

@@ -16,7 +16,7 @@
 
   async function remove() {
     const text = t('person.removed', { name: texts.isolated(name) });
-    editing.undoable(text, (await backend.removeLabel('people', name)).state);
+    editing.undoable(text, await backend.removeLabel('people', name));
     browsing.show({ name: 'people' });
   }
 </script>

@@ -36,8 +36,8 @@
   async function act() {
     const [old, to] = [from, twin?.name ?? name];
     if (to === old) return;
-    const { state } = await backend.renameLabel('people', old, to);
-    editing.undoable(t('organise.renamed', { from: texts.isolated(old), name: texts.isolated(to) }), state);
+    const done = await backend.renameLabel('people', old, to);
+    editing.undoable(t('organise.renamed', { from: texts.isolated(old), name: texts.isolated(to) }), done);
     ondone(pageOfPerson(to).group);
   }
 </script>

@@ -14,7 +14,7 @@ export async function decide(editing: Editing, decision: FaceDecision): Promise<
   const count = action === 'name' ? done.photos : (faces ?? groups ?? []).length;
   // Decisions come in quick succession, and a pile of notices would cover the faces.
   editing.notices.dismissDone();
-  editing.undoable(t(`people.did.${action}`, { count, name: texts.isolated(name ?? '') }), done.state);
+  editing.undoable(t(`people.did.${action}`, { count, name: texts.isolated(name ?? '') }), done);
   return done;
 }
 

@@ -76,8 +76,8 @@
 
   async function act() {
     if (!position) return;
-    const state = await backend.savePlace({ name, position: [...position], radius_m: radius }, before?.name);
-    editing.undoable(t('places.saved', { name: texts.isolated(name.trim()) }), state);
+    const done = await backend.savePlace({ name, position: [...position], radius_m: radius }, before?.name);
+    editing.undoable(t('places.saved', { name: texts.isolated(name.trim()) }), done);
   }
 
   async function remove(old: string) {

@@ -2,7 +2,7 @@
   import { getBrowsing } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { chipOf } from './chips';
+  import { chipOf, meaningOf } from './chips';
 
   const { search } = getBrowsing();
 
@@ -17,15 +17,15 @@
 {#if phrases.length + names.length > 0}
   <ul aria-label={t('phrase.list')}>
     {#each names as { at, term } (at)}
-      {@const { icon, value, not } = chipOf(term ?? '', texts)}
+      {@const chip = chipOf(term ?? '', texts)}
       <li class="name" data-testid="search-name" data-term={term}>
-        <Icon name={icon} size={14} /><span>{not ? `${t('chip.not')} ${value}` : value}</span>
+        <Icon name={chip.icon} size={14} /><span>{meaningOf(chip)}</span>
       </li>
     {/each}
     {#each phrases as phrase (phrase.at)}
       {#if phrase.term}
-        {@const { icon, value, not } = chipOf(phrase.term, texts)}
-        {@const meaning = not ? `${t('chip.not')} ${value}` : value}
+        {@const chip = chipOf(phrase.term, texts)}
+        {@const meaning = meaningOf(chip)}
         <li>
           <button
             class:text={phrase.quoted}
@@ -35,7 +35,7 @@
             title={t(phrase.quoted ? 'phrase.text' : 'phrase.meant', { words: phrase.text, meaning })}
             onclick={() => search.switchPhrase(phrase)}
           >
-            <Icon name={icon} size={14} /><span>{meaning}</span>
+            <Icon name={chip.icon} size={14} /><span>{meaning}</span>
           </button>
         </li>
       {/if}

@@ -16,7 +16,7 @@
   import { hasWords, isRanked, normalised } from './tokens';
 
   const connection = getConnection();
-  const { search, stories, selection } = getBrowsing();
+  const { search, saved, stories, selection } = getBrowsing();
   const { found } = search;
   const { guesses } = found;
 
@@ -31,6 +31,7 @@
   let width = $state(NARROW);
   const narrow = $derived(width < NARROW);
   const waiting = $derived((connection.ledger && sayIndexing(connection.ledger, { t })) ?? t('search.busy'));
+  const name = $derived(saved.showing(search.text)?.name);
   const summary = $derived(found.answered === null ? waiting : counted());
   const unmatched = $derived(found.answered !== null && found.total === 0 && !search.fault);
   const nothing = $derived(unmatched && guesses.total === 0);
@@ -67,7 +68,7 @@
   }
 
   function play() {
-    const title = texts.capitalised(readable(found.answered ?? '', texts));
+    const title = name ?? texts.capitalised(readable(found.answered ?? '', texts));
     void stories.play({ title, among: { q: search.selecting } });
   }
 
@@ -83,6 +84,8 @@
 
 <div bind:this={results} class="results" class:faceted class:narrow>
   <div class="bar">
+    {#if name}<strong class="name" data-testid="search-saved-name" dir="auto" title={name}>{name}</strong
+      >{/if}
     <p
       class="summary"
       role="status"
@@ -224,6 +227,14 @@
     gap: var(--space-3);
     min-height: 52px;
     padding: 0 var(--gutter);
+  }
+
+  .name {
+    min-width: 0;
+    max-width: 40%;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
 
   .archived {

@@ -5,6 +5,7 @@
   import FormDialog from '../design/FormDialog.svelte';
   import { t, texts } from '../i18n/i18n';
   import { readable } from './suggest';
+  import { asTyped } from './tokens';
 
   interface Props {
     query: string;
@@ -33,7 +34,7 @@
 
   function ready() {
     const there = saved.named(wanted);
-    const own = rename ? there?.name === name : there?.query === query;
+    const own = rename ? there?.name === name : there && asTyped(there.query) === asTyped(query);
     if (!there || own || replacing) return true;
     doubted = wanted;
     return false;

@@ -7,7 +7,6 @@
   import { t } from '../i18n/i18n';
   import { lazyPages } from '../lazy-pages';
   import { makeSmartAlbum } from '../organise/smart-album';
-  import { normalised } from './tokens';
 
   const { may } = getConnection();
   const browsing = getBrowsing();
@@ -17,7 +16,7 @@
   const id = $props.id();
   let renaming = $state.raw<SavedSearch | null>(null);
 
-  const here = $derived(normalised(search.text));
+  const here = $derived(search.active ? saved.showing(search.text) : null);
 
   function withdraw() {
     const wanted = renaming;
@@ -27,7 +26,7 @@
 
   function open(one: SavedSearch) {
     selection.clear();
-    search.type(one.query);
+    search.type(saved.open(one));
     search.enter();
   }
 
@@ -60,13 +59,13 @@
     <h2 {id}>{t('saved.title')}</h2>
     <ul>
       {#each saved.list as one (one.name)}
-        <li class:here={here !== '' && normalised(one.query) === here}>
+        <li class:here={one === here}>
           <button
             class="open"
             data-testid="saved-search"
             data-name={one.name}
             title={one.name}
-            aria-current={here !== '' && normalised(one.query) === here ? 'true' : undefined}
+            aria-current={one === here ? 'true' : undefined}
             onclick={() => open(one)}
           >
             <Icon name="bookmark" size={18} />

@@ -32,7 +32,7 @@
   let saving = $state(false);
 
   const query = $derived(normalised(search.text));
-  const kept = $derived(saved.list.find((one) => normalised(one.query) === query) ?? null);
+  const kept = $derived(saved.showing(query));
   const hint = $derived(phone.current ? 'search.hint.short' : 'search.hint');
   const fault = $derived(search.fault?.kind === 'query' ? search.fault : null);
 
@@ -63,7 +63,9 @@
   function take(offer: Offer) {
     const { asked } = suggestions;
     if (offer.kind === 'recent' || offer.kind === 'saved' || offer.kind === 'starter') {
-      search.type(offer.query);
+      search.type(
+        offer.kind === 'saved' ? saved.open({ name: offer.label, query: offer.query }) : offer.query,
+      );
       search.enter();
       suggestions.close();
       void place(search.typed.length);

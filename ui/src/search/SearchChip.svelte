@@ -45,7 +45,7 @@
     onkeydown={onKey}
   >
     <Icon name={chip.icon} size={14} />
-    {#if chip.not}<em>{t('chip.not')}</em>{/if}
+    {#if chip.negation}<em>{chip.negation}</em>{/if}
     <span dir="auto">{chip.value}</span>
   </button>
   <button
@@ -111,7 +111,7 @@
     white-space: nowrap;
   }
 
-  .not span {
+  em + span {
     text-decoration: line-through;
     text-decoration-color: var(--danger);
   }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Texts } from '../i18n/i18n';
-import { chipOf, nameOf } from './chips';
+import { chipOf, meaningOf, nameOf } from './chips';
 
 const english = new Texts(['en-GB']);
 const german = new Texts(['de-DE']);
@@ -56,6 +56,18 @@ describe('a chip', () => {
       expect(chipOf(term, german).value).toBe(de);
     });
   }
+
+  it.each([
+    ['-has:date', 'without a date', 'ohne Datum'],
+    ['-has:GPS', 'without a place', 'ohne Ort'],
+    ['-is:pending', 'confirmed', 'bestätigt'],
+    ['-is:video', 'no videos', 'keine Videos'],
+    ['-rating:0', 'rated', 'mit Bewertung'],
+    ['-field.box:*', 'box: no value', 'box: kein Wert'],
+    ['-is:home', 'not at home', 'nicht zu Hause'],
+  ])('of %s says “%s”', (term, en, de) => {
+    expect([english, german].map((texts) => meaningOf(chipOf(term, texts)))).toEqual([en, de]);
+  });
 
   it('shows that its term is negated', () => {
     const chip = chipOf('-tag:x', english);

@@ -12,6 +12,8 @@ export interface Chip {
   /** The value as readable text. */
   value: string;
   not: boolean;
+  /** The word “not”, if the term is excluded and the value does not say so itself. Otherwise empty. */
+  negation: string;
 }
 
 const ICONS: Record<Field, IconName> = {
@@ -71,10 +73,41 @@ const FLAGS: Record<string, { icon: IconName; text: Key }> = {
   'is:square': { icon: 'photo', text: 'value.is.square' },
   'is:panorama': { icon: 'photo', text: 'value.is.panorama' },
   'day:easter': { icon: 'calendar', text: 'value.easter' },
+  'match:words': { icon: 'text', text: 'value.match.words' },
+  'match:forms': { icon: 'text', text: 'value.match.forms' },
+  'match:trips': { icon: 'text', text: 'value.match.trips' },
+  'match:positions': { icon: 'text', text: 'value.match.positions' },
+  'match:unarchived': { icon: 'text', text: 'value.match.unarchived' },
   'type:photo': { icon: 'photo', text: 'kind.photo' },
   'type:raw': { icon: 'camera', text: 'kind.raw' },
   'type:video': { icon: 'play', text: 'kind.video' },
   'type:file': { icon: 'files', text: 'kind.file' },
+};
+
+/** Excluded terms that need their own words. Nobody says “not with a date” or “not not rated”. */
+const OPPOSITES: Record<string, Key> = {
+  'has:gps': 'value.not.has.gps',
+  'has:people': 'value.not.has.people',
+  'has:tags': 'value.not.has.tags',
+  'has:albums': 'value.not.has.albums',
+  'has:date': 'value.not.has.date',
+  'has:caption': 'value.not.has.caption',
+  'has:conflict': 'value.not.has.conflict',
+  'is:favorite': 'value.not.is.favorite',
+  'is:video': 'value.not.is.video',
+  'is:duplicate': 'value.not.is.duplicate',
+  'is:pending': 'value.not.is.pending',
+  'is:safe': 'value.not.is.safe',
+  'is:only-copy': 'value.not.is.only-copy',
+  'is:lost': 'value.not.is.lost',
+  'is:portrait': 'value.not.is.portrait',
+  'is:landscape': 'value.not.is.landscape',
+  'is:panorama': 'value.not.is.panorama',
+  'type:photo': 'value.not.type.photo',
+  'type:raw': 'value.not.type.raw',
+  'type:file': 'value.not.type.file',
+  'rating:0': 'value.not.rating.0',
+  'type:video': 'value.not.is.video',
 };
 
 /** The operator of a comparison. An empty string means equality. */
@@ -122,23 +155,33 @@ const READERS = new Map<string, (value: string, texts: Texts) => string | null>(
 /** Text that is not a term is displayed as it is. */
 export function chipOf(text: string, texts: Texts): Chip {
   const term = termOf(text);
-  if (!term) return { icon: 'search', field: '', value: text, not: false };
+  if (!term) return { icon: 'search', field: '', value: text, not: false, negation: '' };
   const { not } = term;
+  const negation = not ? texts.t('chip.not') : '';
   const own = ownFieldOf(term.field);
   if (own !== null) {
+    const chip = { icon: 'edit', field: texts.t('field.name.own'), not } as const;
+    if (not && term.value === '*')
+      return { ...chip, value: texts.t('value.not.own', { field: own }), negation: '' };
     const value = term.value === '*' ? texts.t('value.own.any') : term.value;
-    const said = texts.t('value.own', { field: own, value });
-    return { icon: 'edit', field: texts.t('field.name.own'), value: said, not };
+    return { ...chip, value: texts.t('value.own', { field: own, value }), negation };
   }
-  const flag = FLAGS[`${term.field}:${term.value.toLowerCase()}`];
-  const icon = flag?.icon ?? iconOf(term.field);
-  return { icon, field: fieldName(term.field, texts), value: valueOf(term, texts), not };
+  const name = `${term.field}:${term.value.toLowerCase()}`;
+  const chip = { icon: FLAGS[name]?.icon ?? iconOf(term.field), field: fieldName(term.field, texts), not };
+  const opposite = not ? OPPOSITES[name] : undefined;
+  if (opposite) return { ...chip, value: texts.t(opposite), negation: '' };
+  return { ...chip, value: valueOf(term, texts), negation };
+}
+
+/** All that a chip says, such as “not Anna” or “without a date”. */
+export function meaningOf({ negation, value }: Chip): string {
+  return negation === '' ? value : `${negation} ${value}`;
 }
 
 /** The chip's accessible name. */
 export function nameOf(chip: Chip, texts: Texts): string {
-  const { field, not } = chip;
-  const value = not ? `${texts.t('chip.not')} ${chip.value}` : chip.value;
+  const { field } = chip;
+  const value = meaningOf(chip);
   return field === '' ? value : texts.t('chip.name', { field, value });
 }
 

@@ -1,10 +1,10 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app/app';
 import { Root } from '../test-app';
 import { faults } from '../testing/accessibility';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
-import { badQuery, DISK_FULL, NO_FACETS, somePhotos } from '../testing/fixtures';
+import { aPage, badQuery, DISK_FULL, NO_FACETS, somePhotos } from '../testing/fixtures';
 import { expectSent, holdNext, onNext } from '../testing/requests';
 
 let app: App;
@@ -206,6 +206,33 @@ describe('saved searches', () => {
     await fireEvent.click(screen.getByTestId('notice-action'));
     await waitFor(() => expect(names()).toEqual(['The garden']));
     expect(backend.saveSearch).toHaveBeenNthCalledWith(3, renamed);
+  });
+
+  it('keep their meaning, and are opened and played under their names', async () => {
+    const backend = await open();
+    const [words, query] = ['bridge at night', 'match:positions bridge at night'];
+    const bridges = somePhotos(3);
+    backend.results = { [words]: bridges, [query]: bridges };
+    await search(words);
+    // As in a smart album, the words alone find nothing.
+    backend.search.mockResolvedValueOnce(aPage([], { limit: 1 }));
+    backend.searches.mockResolvedValue([{ name: 'Bridges', query }]);
+    await save('Bridges');
+    await expectSent(backend.saveSearch, { name: 'Bridges', query });
+
+    const opens = () => fireEvent.click(screen.getByTestId('saved-search'));
+    await screen.findByTestId('saved-search');
+    for (const again of [() => search(words), opens]) {
+      app.browsing.show({ name: 'photos' });
+      await again();
+      await waitFor(() => expect(screen.getByTestId('search-summary').dataset['total']).toBe('3'));
+      expect(backend.search).toHaveBeenLastCalledWith(words, expect.objectContaining({ forms: true }));
+      expect(app.browsing.search.text).toBe(words);
+      expect(screen.getByTestId('search-saved-name').textContent).toBe('Bridges');
+    }
+    const play = vi.spyOn(app.browsing.stories, 'play').mockResolvedValue();
+    await fireEvent.click(screen.getByTestId('search-play'));
+    expect(play.mock.lastCall?.[0].title).toBe('Bridges');
   });
 
   it('replace another of the same name only when told to', async () => {

@@ -3,6 +3,7 @@ import { messageOf, type Backend } from '../backend/backend';
 import type { BackendEvent, SavedSearch } from '../backend/types';
 import { t, texts } from '../i18n/i18n';
 import { isLeftOut } from '../memories/subjects';
+import { asTyped } from './tokens';
 import type { Notice } from '../app/notices.svelte';
 
 /** Blocks arrive in bursts. One request covers them all. */
@@ -20,6 +21,9 @@ export class SavedSearches {
   readonly list = $derived(this.all.filter((one) => !isLeftOut(one)));
   /** Those that keep a day or a person out of memories. */
   readonly leftOut = $derived(this.all.filter(isLeftOut));
+
+  /** The name of the one that was opened last. Two of them can have the same query. */
+  private opened = $state('');
 
   private readonly backend: Backend;
   private readonly around: SavedSearchesHost;
@@ -46,6 +50,18 @@ export class SavedSearches {
 
   named(name: string): SavedSearch | null {
     return this.all.find((one) => one.name === name.trim()) ?? null;
+  }
+
+  /** The query of a saved search for the search box. */
+  open(search: SavedSearch): string {
+    this.opened = search.name;
+    return asTyped(search.query);
+  }
+
+  /** The saved search that the search box shows, if it shows one. This never changes what a query means. */
+  showing(query: string): SavedSearch | null {
+    const same = this.list.filter((one) => asTyped(one.query) === asTyped(query));
+    return same.find(({ name }) => name === this.opened) ?? same[0] ?? null;
   }
 
   /** Throws on failure. */

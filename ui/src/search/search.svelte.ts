@@ -56,7 +56,7 @@ export class SearchState {
     const search = async (query: string, options: SearchOptions) => {
       const archived =
         options.cursor || options.guesses ? this.hasArchive : this.showsArchive || isAboutAll(query);
-      const page = await backend.search(query, { ...options, forms: true, archived });
+      const page = await backend.search(query, { ...options, forms: true, archived, zone: zoneHere() });
       if (!options.signal?.aborted && !options.cursor && !options.guesses) this.hasArchive = archived;
       return page;
     };
@@ -79,8 +79,8 @@ export class SearchState {
 
   /** The query with which an edit or an export gets the photos that are shown, and not only the exact matches. */
   get selecting(): string {
-    const modes = this.hasArchive ? 'match:shown ' : 'match:shown match:unarchived ';
-    return modes + (this.found.answered ?? '');
+    const archive = this.hasArchive ? '' : 'match:unarchived ';
+    return `match:shown zone:${zoneHere()} ${archive}${this.found.answered ?? ''}`;
   }
 
   /** Whether results replace the page. */
@@ -255,6 +255,12 @@ export class SearchState {
     if (!this.active) this.clear();
     else this.debounce = setTimeout(() => void this.run(), delay);
   }
+}
+
+/** This computer's offset from UTC, such as `+02:00`. The library may not know the name of a new time zone. */
+function zoneHere(): string {
+  const behind = new Date().getTimezoneOffset();
+  return (behind > 0 ? '-' : '+') + new Date(Math.abs(behind) * 60_000).toISOString().slice(11, 16);
 }
 
 /** A person who looks for photos that need attention must see all that the status has counted. */

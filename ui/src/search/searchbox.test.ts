@@ -57,7 +57,7 @@ describe('chips', () => {
     expect(chips()).toEqual(['tag:garden', '-is:video']);
     expect(app.browsing.search.text).toBe('tag:garden -is:video sea');
     const [, not] = screen.getAllByTestId('search-chip');
-    expect(not?.textContent).toMatch(/not\s*videos/);
+    expect(not?.textContent).toContain('no videos');
     await waitFor(() => expect(box().value).toBe('sea'));
     box().setSelectionRange(0, 0);
     await press('Backspace');

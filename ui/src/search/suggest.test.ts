@@ -86,6 +86,8 @@ describe('a search', () => {
     expect(readable('tag:garden rating:>=4 sea', english)).toBe('garden · 4 stars or more · sea');
     expect(readable('-tag:garden', german)).toBe('nicht garden');
     expect(readable('tag:a OR tag:b', english)).toBe('a OR b');
+    expect(readable('match:positions match:unarchived on holiday', english)).toBe('on holiday');
+    expect(readable('sea -has:date -sand', english)).toBe('sea · without a date · not sand');
     expect(readable('red sand', english)).toBe('red sand');
   });
 });

@@ -2,9 +2,9 @@
 import type { IconName } from '../design/Icon.svelte';
 import type { Suggestion } from '../backend/types';
 import type { Texts } from '../i18n/i18n';
-import { chipOf, fieldName, iconOf, valueOf } from './chips';
+import { chipOf, fieldName, iconOf, meaningOf, valueOf } from './chips';
 import { FIELDS, fieldOf, ownFieldOf, VALUES } from './language';
-import { normalised, termOf, tokenise } from './tokens';
+import { asTyped, termOf, tokenise } from './tokens';
 
 /** A suggestion. */
 export interface Offer {
@@ -134,11 +134,12 @@ export function searchOffer(
 
 /** A query as readable text. */
 export function readable(query: string, texts: Texts): string {
-  const said = tokenise(normalised(query)).map(({ kind, text }, i, tokens) => {
-    if (kind === 'space')
-      return tokens[i - 1]?.kind === 'term' || tokens[i + 1]?.kind === 'term' ? ' · ' : ' ';
-    if (kind === 'minus') return `${texts.t('chip.not')} `;
-    return kind === 'term' ? chipOf(text, texts).value : text;
+  const said = tokenise(asTyped(query)).map(({ kind, text }, i, tokens) => {
+    const next = tokens[tokens[i + 1]?.kind === 'minus' ? i + 2 : i + 1];
+    if (kind === 'space') return tokens[i - 1]?.kind === 'term' || next?.kind === 'term' ? ' · ' : ' ';
+    if (kind === 'minus') return tokens[i + 1]?.kind === 'term' ? '' : `${texts.t('chip.not')} `;
+    const sign = tokens[i - 1]?.kind === 'minus' ? '-' : '';
+    return kind === 'term' ? meaningOf(chipOf(sign + text, texts)) : text;
   });
   return said
     .join('')

@@ -97,6 +97,14 @@ export function normalised(query: string): string {
 }
 
 /**
+ * A saved query as it was typed. It can begin with terms that make a smart album read it as the search box does. In the
+ * search box they say nothing new.
+ */
+export function asTyped(query: string): string {
+  return normalised(query).replace(/^(match:(positions|unarchived) )+(?=.)/, '');
+}
+
+/**
  * Whether an `OR` splits the whole query, so that a term can only be added with parentheses. While the user types, an
  * `OR` at the end may still become a word.
  */

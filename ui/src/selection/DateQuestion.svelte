@@ -5,7 +5,7 @@
   import { t, texts, type CaptureTime } from '../i18n/i18n';
   import { whyUnchanged, type Subject } from './actions.svelte';
   import DatePreview from './DatePreview.svelte';
-  import { lacksDay, localDateTimeOf, shifted, takenAtOf } from './local-date-time';
+  import { hasYear, lacksDay, localDateTimeOf, shifted, takenAtOf } from './local-date-time';
 
   interface Props {
     subject: Subject;
@@ -40,7 +40,9 @@
   let sign = $state(1);
   const amounts = $state<Record<string, number | null>>({});
 
-  const period = $derived(/^\d{4}$/.test(year) ? (month === '' ? year : `${year}-${month}`) : null);
+  const period = $derived(
+    hasYear(year) && year.length === 4 ? (month === '' ? year : `${year}-${month}`) : null,
+  );
   const taken = $derived(mode === 'period' ? period : takenAtOf({ day, time, offset }));
   const parts = $derived(UNITS.map((unit) => ({ ...unit, amount: amounts[unit.name] ?? 0 })));
   const fit = $derived(
@@ -48,6 +50,13 @@
   );
   const seconds = $derived(fit ? sign * parts.reduce((sum, part) => sum + part.amount * part.seconds, 0) : 0);
   let isBadDay = $state(false);
+  /** While somebody types 1974, a date field has the years 0001, 0019 and 0197. */
+  let isInDay = $state(false);
+  const isBadYear = $derived(
+    mode === 'period'
+      ? year.length === 4 && !period
+      : mode === 'exact' && !isInDay && day !== '' && !hasYear(day),
+  );
   const ready = $derived(mode === 'shift' ? seconds !== 0 : taken !== null);
 
   let first = $state.raw<CaptureTime>();
@@ -160,6 +169,8 @@
           type="date"
           required
           bind:value={day}
+          onfocusin={() => (isInDay = true)}
+          onfocusout={() => (isInDay = false)}
           onblur={({ currentTarget }) => (isBadDay = currentTarget.validity.badInput)}
         />
       </label>
@@ -184,6 +195,8 @@
     <p class="fault" role="alert" data-testid="ask-wrong">
       {t(mode === 'shift' ? 'ask.shift.wrong' : 'ask.date.wrong')}
     </p>
+  {:else if isBadYear}
+    <p class="fault" role="alert" data-testid="ask-wrong">{t('ask.date.year.wrong')}</p>
   {/if}
   <DatePreview {subject} {result} onfirst={(photo) => (first = photo)} />
 </FormDialog>

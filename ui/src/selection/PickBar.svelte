@@ -45,7 +45,7 @@
     const done = await backend.editMany(selection.which(), change);
     browsing.endPicking();
     if (done.unchanged) editing.notices.notify(t('actions.unchanged'), 'done');
-    else editing.undoable(changedLine(change, done.photos), done.state);
+    else editing.undoable(changedLine(change, done.photos), done);
   }
 </script>
 

@@ -1,7 +1,7 @@
 /** Actions on the selected photos or on the open one. Each is a single edit with progress, a notice and an undo. */
 import type { Request } from '../access/permissions.svelte';
 import { codeOf, messageOf, type Backend } from '../backend/backend';
-import type { Bulk, Change, EditState, Row, PhotoSelection, VersionChoice } from '../backend/types';
+import type { Bulk, Change, Row, PhotoSelection, Undoable, VersionChoice } from '../backend/types';
 import type { CommandId } from '../commands/keymap';
 import { changedLine } from '../history/change-texts';
 import { t } from '../i18n/i18n';
@@ -56,7 +56,7 @@ export interface ActionHost {
   left: (opened: Row | null) => void;
   notify: (text: string, tone: 'done' | 'warning', action?: { label: string; run: () => void }) => void;
   /** Shows a notice that offers to undo the action. */
-  undoable: (text: string, state: EditState) => void;
+  undoable: (text: string, done: Undoable) => void;
   trouble: (error: unknown) => void;
 }
 
@@ -148,7 +148,7 @@ export class PhotoActions {
       this.backend.shift(which, seconds),
     );
     if (done?.photos === 0) this.around.notify(t('ask.shift.none'), 'warning');
-    else if (done) this.around.undoable(t('did.taken_at', { count: done.photos }), done.state);
+    else if (done) this.around.undoable(t('did.taken_at', { count: done.photos }), done);
   }
 
   /** Opens the editor, if the subject is one picture. */
@@ -169,7 +169,7 @@ export class PhotoActions {
       this.once(`rotate ${(this.rotations += 1)}`, count, () => this.backend.rotate(which, degrees)),
     );
     if (done?.photos === 0) this.around.notify(t('edit.rotate.none'), 'warning');
-    else if (done && !row) this.around.undoable(t('did.rotate', { count: done.photos }), done.state);
+    else if (done && !row) this.around.undoable(t('did.rotate', { count: done.photos }), done);
   }
 
   /** Moves photos to the trash. If they are already there, opens the dialog for deleting them permanently. */
@@ -193,7 +193,7 @@ export class PhotoActions {
     if (!done) return;
     const count = others.length - (done.stayed?.length ?? 0);
     const stay = count < rest.length ? ` ${t('burst.stayed', { count: rest.length - count })}` : '';
-    this.around.undoable(t('alike.done', { count }) + stay, done.state);
+    this.around.undoable(t('alike.done', { count }) + stay, done);
   }
 
   async restore(subject = this.subject()): Promise<void> {
@@ -237,14 +237,14 @@ export class PhotoActions {
   async separate(ids: string[]): Promise<void> {
     const subject = { which: { ids }, count: ids.length, row: null };
     const done = await this.orNotify(this.attempt(subject, { separate: true }));
-    if (done) this.around.undoable(t('actions.separated', { count: done.photos }), done.state);
+    if (done) this.around.undoable(t('actions.separated', { count: done.photos }), done);
   }
 
   /** Shows a version for its photo, or makes it another photo. Returns false if nothing has changed. */
   async chooseVersion(id: string, choice: VersionChoice): Promise<boolean> {
     const choose = () => this.backend.changedFiles.chooseVersion(id, choice);
     const done = await this.orNotify(this.once(`${choice} ${id}`, 1, choose));
-    if (done) this.around.undoable(t(`version.${choice}.done`), done.state);
+    if (done) this.around.undoable(t(`version.${choice}.done`), done);
     return done !== null;
   }
 
@@ -282,7 +282,7 @@ export class PhotoActions {
     const opened = this.around.opened();
     const done = await this.orNotify(this.attempt(subject, change));
     if (!done) return;
-    this.around.undoable(t(said, { count: done.photos }), done.state);
+    this.around.undoable(t(said, { count: done.photos }), done);
     this.forget(opened);
   }
 
@@ -311,7 +311,7 @@ export class PhotoActions {
     if (change.add_albums) this.recent.add(change.add_albums);
     if (typeof favorite === 'boolean') selection.markFavorite(rows, favorite);
     if (!subject.row || change.trash !== undefined)
-      this.around.undoable(changedLine(change, done.photos), done.state);
+      this.around.undoable(changedLine(change, done.photos), done);
     return true;
   }
 
@@ -330,7 +330,7 @@ export class PhotoActions {
       this.backend.editMany(which, change),
     );
     if (!done?.unchanged) return done;
-    // An undo would revert the edit before this one.
+    // There is nothing to undo.
     this.around.notify(t(change.remove_albums ? 'actions.stay.in.album' : 'actions.unchanged'), 'done');
     return null;
   }

@@ -34,3 +34,7 @@ describe('a time in a form', () => {
       expect(takenAtOf({ day, time, offset })).toBe(taken));
   }
 });
+
+it.each(['0000-01-01', '0074-07-14'])('%s is no date of a photo', (day) => {
+  expect(takenAtOf({ day, time: '', offset: '' })).toBeNull();
+});

@@ -25,10 +25,13 @@ export function lacksDay({
   return undated === true || taken_precision === 'year' || taken_precision === 'month';
 }
 
+/** Whether a text begins with a year of four digits. A date field makes the year 0074 of a typed `74`. */
+export const hasYear = (text: string): boolean => /^[1-9]\d{3}/.test(text);
+
 /** The date for the API. Null if a part is missing or invalid. */
 export function takenAtOf({ day, time, offset }: LocalDateTime): string | null {
   const clock = /^\d{2}:\d{2}$/.test(time) ? `${time}:00` : time;
-  if (!/^\d{4}-\d{2}-\d{2}$/.test(day)) return null;
+  if (!hasYear(day) || !/^\d{4}-\d{2}-\d{2}$/.test(day)) return null;
   if (time === '' && offset === '') return day;
   if (!/^\d{2}:\d{2}:\d{2}$/.test(clock)) return null;
   if (offset !== '' && !/^[+-](0\d|1[0-4]):[0-5]\d$/.test(offset)) return null;

@@ -301,7 +301,7 @@ export const RUNNING_EXPORT: ExportJob = {
   failed: [],
 };
 
-export const COMMITTED = { state: 'committed', height: CHAIN.height } as const;
+export const COMMITTED = { state: 'committed', height: CHAIN.height, action: 'ac'.repeat(8) } as const;
 export const UNDONE: Undone = { ...COMMITTED, what: 'changed', undone: 1, skipped: 0 };
 export const UNDO_PREVIEW: UndoPreview = { what: 'changed', photos: 1, gone: 0, gone_names: [] };
 

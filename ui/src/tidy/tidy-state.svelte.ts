@@ -70,15 +70,12 @@ export class TidyState {
     if (this.busy) return;
     this.busy = true;
     try {
-      const {
-        photos: count,
-        state,
-        stayed = [],
-      } = await this.editing.connection.backend.answerProposals(body);
+      const done = await this.editing.connection.backend.answerProposals(body);
+      const { photos: count, stayed = [] } = done;
       if (count > 0)
         this.editing.undoable(
           t(`tidy.done.${body.answer === 'dismiss' ? 'dismiss' : 'accept'}.${unitOf(body.card)}`, { count }),
-          state,
+          done,
         );
       if (stayed.length > 0) this.editing.notices.notify(t('tidy.stayed', { count: stayed.length }));
     } catch (error) {

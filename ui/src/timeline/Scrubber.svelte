@@ -2,7 +2,7 @@
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
   import { periodName } from './period';
-  import { Track } from './scrubber';
+  import { meant, Track } from './scrubber';
   import type { TimelineState } from './timeline-state.svelte';
 
   interface Props {
@@ -13,6 +13,9 @@
 
   /** Space above and below the track for the first and last label. */
   const MARGIN = 14;
+
+  /** The height of a year's label, with some room around it. */
+  const LABEL = 22;
 
   /** How long the handle stays on a phone after the photos have stopped moving. */
   const HANDLE_MS = 1500;
@@ -29,7 +32,7 @@
   const months = $derived(new Track(timeline.months));
   const room = $derived(Math.max(1, height - 2 * MARGIN));
   const position = $derived(track.fraction(timeline.grid.spot));
-  const years = $derived(months.years(room, 22));
+  const years = $derived(months.years(room, LABEL));
   const ticks = $derived(months.ticks(room));
   const here = $derived(monthName(position));
 
@@ -49,11 +52,13 @@
     return Math.min(1, Math.max(0, (event.clientY - top) / room));
   }
 
+  const aimed = (fraction: number) => meant(fraction, years, (LABEL / 2 - 1) / room);
+
   /** Jumps at most once per frame. */
   function go(fraction: number) {
     cancelAnimationFrame(asked);
     asked = requestAnimationFrame(() => {
-      const spot = track.spot(fraction);
+      const spot = track.spot(aimed(fraction));
       if (spot) timeline.grid.jumpToSpot(spot);
     });
   }
@@ -130,7 +135,7 @@
   {/each}
   <div class="thumb" style:top="{MARGIN + position * room}px"><Icon name="scroll" size={18} /></div>
   {#if pointer !== null && track.total > 0}
-    <div class="label" style:top="{MARGIN + pointer * room}px">{monthName(pointer)}</div>
+    <div class="label" style:top="{MARGIN + pointer * room}px">{monthName(aimed(pointer))}</div>
   {/if}
 </div>
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Track } from './scrubber';
+import { meant, Track } from './scrubber';
 
 const track = new Track([
   { month: '2024-06', count: 10 },
@@ -41,6 +41,20 @@ describe('the scrubber track', () => {
   it('writes each year once, where there is room', () => {
     expect(track.years(1000).map((label) => label.year)).toEqual(['2024', '2023', '2019']);
     expect(track.years(60, 18).map((label) => label.year)).toEqual(['2024', '2019']);
+  });
+
+  it('means the year of a label wherever the pointer is on it', () => {
+    const months = { '2020-01': 500, '2019-08': 1, '2019-02': 1, '2018-12': 498 };
+    const short = new Track(Object.entries(months).map(([month, count]) => ({ month, count })));
+    const labels = short.years(1000);
+    const at = (pixel: number) => short.monthAt(meant(pixel / 1000, labels, 0.01));
+    expect([485, 491, 500, 509, 515].map(at)).toEqual([
+      '2020-01',
+      '2019-08',
+      '2019-08',
+      '2019-02',
+      '2018-12',
+    ]);
   });
 
   it('thins out its ticks', () => {

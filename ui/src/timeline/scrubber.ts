@@ -12,6 +12,8 @@ export interface MonthSection {
 export interface YearLabel {
   year: string;
   at: number;
+  /** Where the year ends. */
+  end: number;
 }
 
 /** A position in a section: 0 is its newest photo, 1 the end of its oldest. */
@@ -76,11 +78,15 @@ export class Track {
     this.months.forEach((month, index) => {
       const own = month.month.slice(0, 4);
       // Undated photos have no year.
-      if (own === year || !/^\d+$/.test(own)) return;
+      if (!/^\d+$/.test(own)) return;
+      const end = this.fraction({ section: index, within: 1 });
+      const latest = labels.at(-1);
+      if (latest?.year === own) latest.end = end;
+      if (own === year) return;
       year = own;
       const at = this.fraction({ section: index, within: 0 });
       if ((at - last) * height < labelHeight) return;
-      labels.push({ year: own, at });
+      labels.push({ year: own, at, end });
       last = at;
     });
     return labels;
@@ -98,6 +104,19 @@ export class Track {
     });
     return ticks;
   }
+}
+
+/** Far less than a photo, and more than any error of rounding. */
+const INSIDE = 1e-9;
+
+/**
+ * What somebody means who points at a position. A label is centred on the start of its year and can be taller than the
+ * year is long. So half of “2019” lies over January 2020, but all of it means 2019. `reach` is half a label's height.
+ */
+export function meant(fraction: number, labels: readonly YearLabel[], reach: number): number {
+  const label = labels.find(({ at }) => Math.abs(fraction - at) <= reach);
+  if (!label) return fraction;
+  return Math.min(Math.max(fraction, label.at === 0 ? 0 : label.at + INSIDE), label.end - INSIDE);
 }
 
 function clamp(value: number): number {

@@ -4,6 +4,7 @@
   import type { Photo, Row } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { touch } from '../design/screen';
+  import { passKeys } from '../design/video-keys';
   import { t } from '../i18n/i18n';
   import { isOutOfReach, originalFault } from './facts';
   import Pill from './Pill.svelte';
@@ -99,6 +100,7 @@
     <video
       {@attach remember}
       {@attach startOnPhone}
+      {@attach passKeys}
       data-testid="viewer-video"
       src={playback.url}
       poster={backend.thumbnailUrl(row.id, 1080)}

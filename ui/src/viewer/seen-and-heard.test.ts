@@ -25,6 +25,22 @@ afterEach(() => {
   cleanup();
 });
 
+it('a video that was started with the mouse leaves the keys to the viewer', async () => {
+  await open({ kind: 'video', mime: 'video/mp4' });
+  const video = await screen.findByTestId('viewer-video');
+  // The page sees the focus on a control as the focus on the video.
+  video.tabIndex = 0;
+  video.focus();
+  const focus = vi.spyOn(video, 'focus');
+  await fireEvent.volumeChange(video);
+  expect(focus).not.toHaveBeenCalled();
+  vi.spyOn(video, 'matches').mockImplementationOnce((selector) => selector === ':hover');
+  await fireEvent.play(video);
+  expect(focus).toHaveBeenCalledOnce();
+  await fireEvent.keyDown(video, { key: 'Escape' });
+  await waitFor(() => expect(app.browsing.viewer.row).toBeNull());
+});
+
 describe('a picture that is smaller than its preview', () => {
   it.each([
     ['image/gif', true],

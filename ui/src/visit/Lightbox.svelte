@@ -1,6 +1,7 @@
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import Icon from '../design/Icon.svelte';
+  import { passKeys } from '../design/video-keys';
   import Download from './Download.svelte';
   import type { SharedAlbum, Version } from './shared-album';
   import { t, takenOf } from './texts';
@@ -75,9 +76,8 @@
     if (isPlaying) at = next ? at + 1 : 0;
   }
 
-  function onKey({ key, target }: KeyboardEvent) {
-    if (!(target instanceof HTMLVideoElement))
-      step(Number(key === 'ArrowRight') - Number(key === 'ArrowLeft'));
+  function onKey({ key }: KeyboardEvent) {
+    step(Number(key === 'ArrowRight') - Number(key === 'ArrowLeft'));
   }
 
   function onTouchEnd({ changedTouches }: TouchEvent) {
@@ -129,6 +129,7 @@
         {:else if isVideo && screen}
           <!-- svelte-ignore a11y_media_has_caption -->
           <video
+            {@attach passKeys}
             src={screen}
             poster={large}
             controls
