@@ -5,7 +5,7 @@
 //! word in one name. A folder that has only a year as its name, as in "Omas Album/1974", pairs it with its whole path.
 
 use crate::rows;
-use crate::words::{WordCache, Words};
+use crate::words::WordCache;
 
 /// Most years of one name that count. Each of them is paired with all other words.
 const YEARS_MAX: usize = 4;
@@ -25,15 +25,11 @@ pub(crate) fn terms(path: &str, cache: &mut WordCache) -> Vec<String> {
     for name in path.split('/') {
         let words = cache.words(name);
         let others = cache.words(if is_year(name) { path } else { name });
-        for year in all(&words).filter(|word| is_year(word)).take(YEARS_MAX) {
-            let others = all(&others).filter(|other| *other != year);
+        let years = rows::words(&words.whole).filter(|word| is_year(word));
+        for year in years.take(YEARS_MAX) {
+            let others = rows::words(&others.whole).filter(|other| *other != year);
             terms.extend(others.map(|other| term(year, other)));
         }
     }
     terms
-}
-
-/// With the parts of words, so that `Urlaub 1998` finds "Urlaub1998".
-fn all(words: &Words) -> impl Iterator<Item = &str> {
-    rows::words(&words.whole).chain(rows::words(&words.parts))
 }

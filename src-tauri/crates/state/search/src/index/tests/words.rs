@@ -102,7 +102,7 @@ fn a_year_finds_a_folder_together_with_another_word_of_its_name() {
         ("match:forms 1974 Hoch", "2"),
         ("match:forms Hochzeit 1974", "2"),
         ("match:forms Opas Dias 1974", "4"),
-        ("match:forms Urlaub 1974", "5"),
+        ("match:forms Urlaub1974", "5"),
         ("match:forms Ferien 1974-1980", "6"),
         ("match:forms Omas Album 2021", "1"),
         ("match:forms Omas Album 1975", ""),
