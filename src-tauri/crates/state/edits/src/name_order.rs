@@ -21,11 +21,14 @@ pub fn of(photo: &PhotoFile) -> u128 {
     }
 }
 
-/// A series has the same letters in its folder and before the first number of its names. So `Scan.jpg` belongs to
-/// `Scan (2).jpg`, and `01 Oma.jpg` to `02 Opa.jpg`. Within it, the folder's last number counts first, as in `Film 2`,
-/// and then the numbers in the name, as far as they fit.
+/// A series has the same letters in its folder and before the first number of its names, as `01 Oma.jpg` and
+/// `02 Opa.jpg` do. Within it, the folder's last number counts first, as in `Film 2`, and then the numbers in the name,
+/// as far as they fit. A name without a number is before all series, so `Scan.jpg` comes before `Scan (2).jpg`.
 fn key(folder: &str, name: &str) -> u128 {
     let stem = name.rsplit_once('.').map_or(name, |(stem, _)| stem);
+    if numbers(stem).next().is_none() {
+        return 0;
+    }
     let lead = stem.chars().take_while(|c| !c.is_ascii_digit());
     let letters = folder.chars().chain(lead).filter(|c| c.is_alphabetic());
     // FNV-1a, which is the same on every device and in every version.
