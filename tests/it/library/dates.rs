@@ -23,7 +23,7 @@ fn numbered_scans_with_one_date_stay_in_their_order() {
     let newest_first = Vec::from_iter(scans.iter().rev().cloned());
     for date in ["1974", "1974-01", "1974-01-14", "1974-01-14T12:30:15"] {
         let body = json!({ "ids": scans, "change": { "taken_at": date, "add_albums": ["Oma"] } });
-        client.send("POST", "/api/v1/edits", &body).is(200);
+        assert_eq!(client.send("POST", "/api/v1/edits", &body).status, 200);
         house::settle();
         let get = |path: &str| client.get(&format!("/api/v1/{path}")).is(200).json();
         assert_eq!(
@@ -63,7 +63,10 @@ fn today_is_the_day_of_the_person_who_searches() {
         let id = upload(&client, "a.txt", zone.as_bytes());
         let there = jiff::Timestamp::from_millisecond(house::now_ms() + hours * 3_600_000).unwrap();
         let day = there.strftime("%F").to_string();
-        change(&client, &id, &json!({ "taken_at": day })).is(200);
+        assert_eq!(
+            change(&client, &id, &json!({ "taken_at": day })).status,
+            200
+        );
         (zone, id)
     });
     house::settle();
@@ -88,7 +91,7 @@ fn today_is_the_day_of_the_person_who_searches() {
             3
         );
     }
-    client.get("/api/v1/search?zone=Europe/Berlin").is(200);
+    assert_eq!(client.get("/api/v1/search?zone=Europe/Berlin").status, 200);
     client
         .get("/api/v1/search?zone=Nowhere")
         .is_problem(400, "bad_parameter");

@@ -34,7 +34,10 @@ fn a_trashed_photo_returns_and_the_later_change_of_another_browser_stays() {
         ])
     };
     let trashing = edit(&client, &mine, &json!({ "trash": true }));
-    change(&client, &theirs, &json!({ "rating": 4 })).is(200);
+    assert_eq!(
+        change(&client, &theirs, &json!({ "rating": 4 })).status,
+        200
+    );
     // The other browser still showed the photo.
     assert_eq!(
         edit(&client, &mine, &json!({ "trash": true }))["unchanged"],
@@ -54,9 +57,12 @@ fn a_trashed_photo_returns_and_the_later_change_of_another_browser_stays() {
         "action=x".to_owned(),
         "action=".to_owned(),
     ] {
-        client
-            .ask("POST", &format!("/api/v1/undo?{query}"), &[], b"")
-            .is(400);
+        assert_eq!(
+            client
+                .ask("POST", &format!("/api/v1/undo?{query}"), &[], b"")
+                .status,
+            400
+        );
     }
     assert_eq!(state(), json!([false, 4]));
 
@@ -66,7 +72,7 @@ fn a_trashed_photo_returns_and_the_later_change_of_another_browser_stays() {
     assert_eq!(state(), json!([false, 4]));
 
     // Without a name it is the last action, which the first browser cannot redo by mistake.
-    client.ask("POST", "/api/v1/undo", &[], b"").is(200);
+    assert_eq!(client.ask("POST", "/api/v1/undo", &[], b"").status, 200);
     step(&client, "redo", &undone).is_problem(409, "nothing_to_redo");
     assert_eq!(state(), json!([false, 0]));
 }
@@ -78,8 +84,8 @@ fn a_value_that_another_browser_has_changed_since_stays() {
     let client = node.client();
     let id = upload(&client, "a.txt", b"a");
     let first = edit(&client, &id, &json!({ "rating": 2, "add_tags": ["sea"] }));
-    change(&client, &id, &json!({ "rating": 5 })).is(200);
-    step(&client, "undo", &first).is(200);
+    assert_eq!(change(&client, &id, &json!({ "rating": 5 })).status, 200);
+    assert_eq!(step(&client, "undo", &first).status, 200);
     assert_eq!(value(&client, &id, "rating"), 5);
     assert_eq!(value(&client, &id, "tags"), json!([]));
 }
@@ -109,11 +115,11 @@ fn changes_of_labels_and_places_are_undone_in_any_order() {
     });
     let labels = || json!([value(&client, &id, "tags"), value(&client, &id, "albums")]);
 
-    step(&client, "undo", &tag).is(200);
-    step(&client, "undo", &place).is(200);
+    assert_eq!(step(&client, "undo", &tag).status, 200);
+    assert_eq!(step(&client, "undo", &place).status, 200);
     assert_eq!(client.get("/api/v1/own-places").json()["places"], json!([]));
     assert_eq!(labels(), json!([["sea"], ["Tour"]]));
-    step(&client, "undo", &album).is(200);
+    assert_eq!(step(&client, "undo", &album).status, 200);
     assert_eq!(labels(), json!([["sea"], ["Trip"]]));
 }
 
