@@ -126,3 +126,70 @@ fn a_corrected_trip_has_the_photos_of_its_cameras_on_its_days() {
     );
     assert_eq!(with(&trips[1..], "2019-01-13", "2019-01-11"), None);
 }
+
+/// The number of photos in each proposed trip, the latest first.
+fn sizes(parts: &[Vec<Shot>]) -> Vec<usize> {
+    let trips = on(Card::Trips, &[at_home(), parts.concat()].concat());
+    trips.iter().map(|trip| trip.steps.len()).collect()
+}
+
+/// A position this far north of the home in Berlin.
+fn north(km: f64) -> Position {
+    at(BERLIN.lat + km / 111.2, BERLIN.lon)
+}
+
+#[test]
+fn a_trip_just_far_enough_from_home_has_its_photos_that_are_a_little_nearer() {
+    for nearer in [vec![0, 1], vec![6, 9], vec![13, 14], Vec::from_iter(1..15)] {
+        let mut outing = series("2019-01-10", 15, 20 * MINUTE_MS, north(60.4));
+        for number in &nearer {
+            outing[*number].position = Some(north(59.2));
+        }
+        assert_eq!(sizes(&[outing]), [15], "{nearer:?}");
+    }
+    let place = |day: i64| Some(north(if day == 1 { 55.0 } else { 62.0 }));
+    assert_eq!(sizes(&[days("Phone", "2019-01-10", 3, place)]), [9]);
+}
+
+#[test]
+fn a_visit_that_is_not_far_enough_stays_out_of_the_trip_of_the_day_before() {
+    let trip = series("2019-01-10", 8, 20 * MINUTE_MS, north(62.0));
+    let back = series("2019-01-11", 1, 0, BERLIN);
+    let mut visit = days("Phone", "2019-01-11", 1, |_| Some(north(55.0)));
+    visit.remove(0);
+    assert_eq!(sizes(&[trip, back, visit]), [8]);
+}
+
+#[test]
+fn a_journey_goes_on_after_a_flight_although_another_phone_is_used() {
+    let stay = |camera, first, count, place| days(camera, first, count, |_| Some(place));
+    let tokyo = stay("Phone", "2019-04-08", 4, at(35.68, 139.76));
+    let fukuoka = stay("Other phone", "2019-04-12", 2, at(33.59, 130.4));
+    assert_eq!(sizes(&[tokyo.clone(), fukuoka.clone()]), [18]);
+    let stayed = stay("Other phone", "2019-04-09", 1, BERLIN);
+    assert_eq!(sizes(&[tokyo, fukuoka, stayed]), [6, 12]);
+
+    // Here home is nearer than the next stop, so only the phones on Crete show that it is one journey.
+    let lisbon = stay("Phone", "2019-04-08", 4, at(38.72, -9.14));
+    let athens = stay("Other phone", "2019-04-12", 2, at(37.98, 23.73));
+    assert_eq!(sizes(&[lisbon.clone(), athens.clone()]), [6, 12]);
+    let crete = ["Phone", "Other phone"].map(|camera| stay(camera, "2019-04-14", 2, CHANIA));
+    assert_eq!(sizes(&[lisbon, athens, crete.concat()]), [30]);
+}
+
+#[test]
+fn a_second_phone_carries_the_first_and_last_days_unless_it_is_in_daily_use() {
+    let located = days("Phone", "2019-09-12", 7, |_| Some(at(37.1, -8.67)));
+    let with = |first, count, more: Vec<Shot>| {
+        sizes(&[
+            located.clone(),
+            days("Other phone", first, count, |_| None),
+            more,
+        ])
+    };
+    assert_eq!(with("2019-09-12", 9, Vec::new()), [21 + 27]);
+    assert_eq!(with("2019-09-09", 13, Vec::new()), [21 + 39]);
+    assert_eq!(with("2019-09-01", 30, Vec::new()), [21 + 21]);
+    let back = series("2019-09-20", 1, 0, BERLIN);
+    assert_eq!(with("2019-09-12", 10, back), [21 + 24]);
+}

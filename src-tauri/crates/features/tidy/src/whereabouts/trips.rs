@@ -10,8 +10,8 @@
 
 use std::ops::Range;
 
-use kinfolio_catalog::Precision;
-use kinfolio_search::homes::{Homes, km};
+use kinfolio_catalog::{FileHash, Precision};
+use kinfolio_search::homes::{AWAY_KM, Homes, km};
 
 use super::fix::{Fix, during};
 use crate::hashing::{HashMap, HashSet};
@@ -30,8 +30,12 @@ const FAR_KM: f64 = 400.0;
 /// Photos without a position can bridge a gap of at most this many days between two fixes.
 const BRIDGED_DAYS_MAX: i64 = 21;
 
-/// A stay that shares no camera with a trip continues the trip only within this distance.
+/// Within this distance, a stay can continue a trip without sharing a camera with it.
 const ONWARD_KM: f64 = 600.0;
+
+/// A fix that is not quite [`AWAY_KM`] from home is away too if a fix within this distance is. Otherwise a walk around
+/// a lake 60 km from home would lose the photos from the nearer shore.
+const EDGE_KM: f64 = 15.0;
 
 /// The fixes of one journey, or of one stay.
 pub(crate) struct Trip<'s> {
@@ -59,9 +63,11 @@ pub(super) fn find<'s>(shots: &[&'s Shot], fixes: &mut [Fix<'s>], homes: &Homes)
         fixes.is_sorted_by_key(|fix| fix.unix_ms),
         "stays are built from fixes in the order of their instants"
     );
-    let (away, at_home): (Vec<_>, _) = fixes
-        .iter()
-        .partition(|fix| homes.is_away(fix.wall_ms(), fix.position));
+    let mut at_edge = at_edge_of_trips(fixes.iter(), homes);
+    at_edge.extend(at_edge_of_trips(fixes.iter().rev(), homes));
+    let (away, at_home): (Vec<_>, _) = fixes.iter().partition(|fix| {
+        homes.is_away(fix.wall_ms(), fix.position) || at_edge.contains(&fix.shot.id)
+    });
     let is_unlocated = |shot: &&Shot| {
         shot.position.is_none() && shot.is_from_camera() && shot.is_dated_to(Precision::Day)
     };
@@ -71,14 +77,14 @@ pub(super) fn find<'s>(shots: &[&'s Shot], fixes: &mut [Fix<'s>], homes: &Homes)
         duplicate_models: duplicate_models(fixes),
         unlocated: Vec::from_iter(shots.iter().copied().filter(is_unlocated)),
     };
-    let mut trips = Vec::<Trip<'s>>::new();
-    for stay in stays(away, &home) {
-        let mut recent = trips.iter_mut().rev().take(RECENT_MAX);
-        match recent.find(|trip| trip.continues_with(&stay, &home)) {
-            Some(trip) => trip.join(stay),
-            None => trips.push(stay),
-        }
-    }
+    let parts = joined(stays(away, &home), |trip, stay| {
+        trip.continues_with(stay, &home)
+    });
+    // Only a later stay may show that two parts have the same travellers: one phone is used in Lisbon, the other in
+    // Athens, and then both on Crete.
+    let mut trips = joined(parts, |trip, part| {
+        trip.continues_with(part, &home) && !home.shows_apart(trip, part)
+    });
     let mut numbers = HashMap::default();
     for (number, trip) in trips.iter_mut().enumerate() {
         assert!(
@@ -98,6 +104,56 @@ pub(super) fn find<'s>(shots: &[&'s Shot], fixes: &mut [Fix<'s>], homes: &Homes)
 
 /// A fix or a stay can continue only one of this many latest stays or trips, which keeps the search linear.
 const RECENT_MAX: usize = 16;
+
+/// The fixes that are not far enough from home for a trip, but follow a fix within [`EDGE_KM`] that is. Such a visit
+/// ends with a day without photos there, or when its camera is used elsewhere. `fixes` are in the order of time, or in
+/// the reverse order.
+fn at_edge_of_trips<'l, 's: 'l>(
+    fixes: impl Iterator<Item = &'l Fix<'s>>,
+    homes: &Homes,
+) -> HashSet<FileHash> {
+    let mut found = HashSet::default();
+    // The latest fix of the visit that is away by itself, and its latest fix of all.
+    let mut visit: Option<(&Fix<'s>, &Fix<'s>)> = None;
+    for fix in fixes {
+        let home_km = home_distance_km(homes, fix).unwrap_or(f64::INFINITY);
+        if home_km > AWAY_KM && home_km <= AWAY_KM + EDGE_KM {
+            visit = Some((fix, fix));
+        } else if let Some((away, last)) = visit {
+            if km(away.position, fix.position) <= EDGE_KM && fix.day().abs_diff(last.day()) <= 1 {
+                found.insert(fix.shot.id);
+                visit = Some((away, fix));
+            } else if fix.shot.camera == last.shot.camera {
+                visit = None;
+            }
+        }
+    }
+    found
+}
+
+/// The distance from a fix to the nearest home of that time. `None` if no home is known.
+fn home_distance_km(homes: &Homes, fix: &Fix<'_>) -> Option<f64> {
+    let homes = homes.at(fix.wall_ms()).iter();
+    homes
+        .map(|home| km(*home, fix.position))
+        .min_by(f64::total_cmp)
+}
+
+/// Joins each of `parts` to the latest earlier one that it `continues`. They are in the order of their first fixes.
+fn joined<'s>(
+    parts: Vec<Trip<'s>>,
+    continues: impl Fn(&Trip<'s>, &Trip<'s>) -> bool,
+) -> Vec<Trip<'s>> {
+    let mut trips = Vec::<Trip<'s>>::new();
+    for part in parts {
+        let mut recent = trips.iter_mut().rev().take(RECENT_MAX);
+        match recent.find(|trip| continues(trip, &part)) {
+            Some(trip) => trip.join(part),
+            None => trips.push(part),
+        }
+    }
+    trips
+}
 
 /// Groups the fixes away from home into stays, which are returned in the order of their first fixes.
 fn stays<'s>(away: Vec<Fix<'s>>, home: &HomeEvidence<'_, 's>) -> Vec<Trip<'s>> {
@@ -141,12 +197,18 @@ fn duplicate_models<'s>(fixes: &[Fix<'s>]) -> HashSet<&'s str> {
 }
 
 impl<'s> HomeEvidence<'_, 's> {
-    /// The distance from a fix to the nearest home of that time. `None` if no home is known.
     fn distance_km(&self, fix: &Fix<'_>) -> Option<f64> {
-        let homes = self.homes.at(fix.wall_ms()).iter();
-        homes
-            .map(|home| km(*home, fix.position))
-            .min_by(f64::total_cmp)
+        home_distance_km(self.homes, fix)
+    }
+
+    /// Whether a camera of either trip took a photo at home during the other trip, so that other people made them.
+    fn shows_apart(&self, one: &Trip<'s>, other: &Trip<'s>) -> bool {
+        [(one, other), (other, one)].iter().any(|(away, stayed)| {
+            let at_home = during(&self.fixes, away.fixes[0].unix_ms..away.last().unix_ms);
+            at_home
+                .iter()
+                .any(|fix| stayed.has_camera(&fix.shot.camera))
+        })
     }
 
     /// The most days in a row without a photo between the fixes `last` and `next`.
@@ -253,13 +315,19 @@ impl<'s> Trip<'s> {
             .cameras
             .keys()
             .any(|camera| self.cameras.contains_key(camera));
+        // An inland flight in Japan leads on, whichever phone is used after it. Two people from Zurich hardly make
+        // separate journeys there, of which one begins just as the other ends.
+        let is_onward_flight = || {
+            let is_nearer_than_home = |fix| home.distance_km(fix).is_some_and(|km| km > apart_km);
+            is_nearer_than_home(last) && is_nearer_than_home(first) && !home.shows_apart(self, stay)
+        };
         // After an excursion, the travellers must be able to reach the trip's next fix in time.
         let can_return = after
             .first()
             .is_none_or(|next| stay.last().unix_ms < next.unix_ms && stay.last().can_reach(next));
         (missing_days <= PAUSE_DAYS || home.pause_days(last, first) <= PAUSE_DAYS)
             && (missing_days <= 0 || !is_home_on_way)
-            && (shares_camera || apart_km <= ONWARD_KM)
+            && (shares_camera || apart_km <= ONWARD_KM || is_onward_flight())
             && last.can_reach(first)
             && can_return
             && !home.was_visited(self, last, first)

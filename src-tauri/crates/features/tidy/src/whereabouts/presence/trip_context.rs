@@ -36,6 +36,9 @@ const COMPARED_MAX: usize = 12;
 /// A photo is from the same phone as a fix if their file numbers differ by at most this.
 const NEAR_FILES_MAX: u64 = 5;
 
+/// A camera without positions carries a trip on for at most this many days before its first fix, or after its last.
+const CARRIED_DAYS_MAX: usize = 6;
+
 /// The weight of a neighbouring fix from the same phone. The weights are far apart, so that shared moments, which add 1
 /// each, only decide between trips with the same kind of evidence.
 const BY_OWN_FIX: usize = 3_000;
@@ -356,6 +359,11 @@ impl<'a, 's> TripContext<'a, 's> {
         let interpreted = Vec::from_iter(interpreted);
         let during_trip = interpreted.iter().filter(|(.., day)| days.contains(day));
         let folders_during_trip: HashSet<_> = during_trip.map(|(shot, ..)| shot.folder()).collect();
+        let carried = if weight > 0 {
+            self.days_carried_by(interpreted.iter().map(|(.., day)| *day))
+        } else {
+            days.clone()
+        };
         let members = interpreted
             .iter()
             .filter_map(|&(shot, time, unix_ms, local, day)| {
@@ -400,10 +408,42 @@ impl<'a, 's> TripContext<'a, 's> {
                     corrected: is_corrected.then_some(local),
                 };
                 let is_member = is_in_trip_folder
-                    || (is_proven || is_likely) && self.absence.contains(&unix_ms);
+                    || (is_proven || is_likely || carried.contains(&day))
+                        && self.absence.contains(&unix_ms);
                 is_member.then_some((shot.id, presence))
             });
         members.collect()
+    }
+
+    /// The trip's days, and the days before and after them on which a camera that came along was used as on the trip.
+    /// `photo_days` has the day of each of its photos.
+    ///
+    /// For example, the phone with GPS stays in the bag on the last two days, while the other phone goes on taking
+    /// photos. A day without photos ends that, and so does a traveller's fix. A camera that goes on for a week, or for
+    /// longer than the trip's fixes last, is in daily use anyway and tells nothing.
+    fn days_carried_by(&self, photo_days: impl Iterator<Item = i64>) -> Range<i64> {
+        let days = self.trip.days();
+        let counts = grouped(photo_days.map(|day| (day, ())));
+        let on_trip = Vec::from_iter(counts.range(days.clone()).map(|(_, photos)| photos.len()));
+        if on_trip.len() < 2 {
+            return days;
+        }
+        let total: usize = on_trip.iter().sum();
+        // People take fewer photos at home, so a day needs a third of the camera's average on the trip.
+        let is_as_on_trip = |day: &i64| {
+            let count = counts.get(day).map_or(0, Vec::len);
+            let is_elsewhere =
+                |fix: &Fix<'_>| fix.day() == *day && self.trip.has_camera(&fix.shot.camera);
+            3 * count * on_trip.len() >= total && !self.around.iter().any(is_elsewhere)
+        };
+        let most = CARRIED_DAYS_MAX.min(on_trip.len());
+        let carried = |from: i64, step: i64| {
+            let mut further = (0..=most as i64).map(|count| (count, from + count * step));
+            further
+                .find(|(_, day)| !is_as_on_trip(day))
+                .map_or(0, |(count, _)| count)
+        };
+        days.start - carried(days.start - 1, -1)..days.end + carried(days.end, 1)
     }
 }
 
