@@ -37,3 +37,11 @@ describe('a name', () => {
       expect(twinOf(name, known, from)?.name ?? null).toBe(twin));
   }
 });
+
+it('writes a name of dots as the library stores it', () => {
+  expect([tidied('albums', ' .. '), tidied('tags', './a'), tidied('albums', '...')]).toEqual([
+    '‥',
+    '․/a',
+    '...',
+  ]);
+});

@@ -11,11 +11,17 @@ export type NameFault = 'empty' | 'long' | 'part' | 'deep';
 /** Removes spaces at the ends of a name and around the levels of a tag. */
 export function tidied(list: NameList, name: string): string {
   const whole = name.trim().normalize('NFC');
-  if (list === 'albums') return whole;
+  if (list === 'albums') return addressable(whole);
   return whole
     .split('/')
-    .map((part) => part.trim())
+    .map((part) => addressable(part.trim()))
     .join('/');
+}
+
+/** The library stores the names `.` and `..` as look-alikes, because a browser removes them from an address. */
+function addressable(name: string): string {
+  if (name === '.') return '\u2024';
+  return name === '..' ? '\u2025' : name;
 }
 
 /** Why a name is invalid, or null. Expects the result of `tidied`. */

@@ -97,7 +97,8 @@ impl LabelKind {
         }
     }
 
-    /// Normalises a label to Unicode form C, without white space around it or around the parts of a tag.
+    /// Normalises a label to Unicode form C, without white space around it or around the parts of a tag. The
+    /// names `.` and `..` become `․` and `‥`, which look the same but can be part of an address.
     ///
     /// # Errors
     /// [`LabelError`] describes the violated limit.
@@ -119,9 +120,9 @@ impl LabelKind {
             return Err(LabelFault::ControlCharacter(text.to_owned()));
         }
         if self != LabelKind::Tags {
-            return Ok(composed(text.to_owned()));
+            return Ok(composed(addressable(text).to_owned()));
         }
-        let parts: Vec<&str> = text.split('/').map(str::trim).collect();
+        let parts: Vec<&str> = text.split('/').map(str::trim).map(addressable).collect();
         if parts.iter().any(|part| part.is_empty()) {
             return Err(LabelFault::EmptyPart(text.to_owned()));
         }
@@ -132,6 +133,18 @@ impl LabelKind {
             });
         }
         Ok(composed(parts.join("/")))
+    }
+}
+
+/// Replaces `.` and `..` with Unicode's leaders of one and two dots. A browser sends `/albums/../photos` as `/photos`,
+/// even if the dots are percent-encoded, so nobody could open, rename or remove such an album.
+///
+/// Refusing these names would lose the albums that imports bring and that ledgers have. Stored edits pass here too.
+pub(crate) fn addressable(name: &str) -> &str {
+    match name {
+        "." => "\u{2024}",
+        ".." => "\u{2025}",
+        _ => name,
     }
 }
 
@@ -235,6 +248,16 @@ mod tests {
             "a\nb",
             Err("the tag `a\\nb` contains a control character: remove it"),
         );
+    }
+
+    #[test]
+    fn no_name_is_a_dot_segment_of_an_address() {
+        for list in LabelKind::ALL {
+            for (text, name) in [(".", "․"), (" .. ", "‥"), ("‥", "‥"), ("...", "...")] {
+                assert_eq!(list.label(text).as_deref(), Ok(name));
+            }
+        }
+        check("../a/.", Ok("‥/a/․"));
     }
 
     #[test]

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::album::AlbumSetting;
 use crate::field::{self, FieldError, FieldType};
-use crate::label::LabelKind;
+use crate::label::{LabelKind, addressable};
 use crate::people::{Birthday, BirthdayLog, Recognition, RecognitionChange};
 use crate::settings_error::{PRUNE_MIN, SCRUB_MIN, SEARCH_CHARS_MAX, SEARCH_NAME_CHARS_MAX};
 pub use crate::settings_error::{RECENT_DAYS_MAX, SettingsError, TOKEN_NAME_CHARS_MAX};
@@ -269,7 +269,13 @@ impl SettingsChange {
             Ok((album, setting.checked()?))
         });
         let albums = albums.collect::<Result<_, SettingsError>>()?;
+        let searches = self.searches.into_iter();
+        let searches = searches.map(|(name, query)| (addressable(&name).to_owned(), query));
+        let birthdays = self.birthdays.into_iter();
+        let birthdays = birthdays.map(|(name, day)| (addressable(&name).to_owned(), day));
         Ok(SettingsChange {
+            searches: searches.collect(),
+            birthdays: birthdays.collect(),
             fields,
             albums,
             ..self

@@ -289,6 +289,21 @@ mod tests {
     use crate::{FileHash, LibraryEdit};
 
     #[test]
+    fn a_stored_album_named_with_two_dots_is_read_with_a_name_that_an_address_can_have() {
+        let adding = |album: &str| LibraryEdit::Change {
+            photos: vec![FileHash([1; 32])],
+            change: PhotoChange {
+                add_albums: vec![album.to_owned()],
+                ..PhotoChange::default()
+            },
+        };
+        assert_eq!(
+            LibraryEdit::decode(&adding("..").encode()).unwrap(),
+            adding("‥")
+        );
+    }
+
+    #[test]
     fn a_stored_change_with_more_labels_than_the_limit_is_read() {
         let change = PhotoChange {
             add_tags: (0..=CHANGE_LABELS_MAX).map(|n| format!("t{n}")).collect(),
