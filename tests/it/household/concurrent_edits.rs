@@ -127,3 +127,37 @@ fn a_photo_rescued_offline_survives_a_concurrent_purge() {
         assert!(!home.blob(&gone).exists());
     }
 }
+
+#[test]
+fn all_devices_tell_that_two_of_them_have_renamed_one_album() {
+    let mut three = Three::found();
+    let photo = store(&three, "photo");
+    three.homes[0].json([
+        "edit",
+        &photo,
+        "--add-album",
+        "Summer",
+        "--add-album",
+        "Winter",
+    ]);
+    three.agree();
+    let rename = |home: &Household, to| {
+        home.json(["albums", "rename", "Summer", to]);
+        home.json(["albums", "rename", "Winter", "Snow"]);
+    };
+    apart(
+        &mut three,
+        |home| rename(home, "Crete"),
+        |home| rename(home, "Greece"),
+    );
+    let names = |n| {
+        let listed = three.client(n).get("/api/v1/albums").json();
+        let albums = listed["albums"].as_array().unwrap().iter();
+        Value::from_iter(albums.map(|album| json!([album["name"], album["replaced_name"]])))
+    };
+    for n in 0..3 {
+        assert_eq!(names(n), json!([["Greece", "Crete"], ["Snow", null]]));
+    }
+    three.homes[0].json(["albums", "rename", "Greece", "Crete"]);
+    assert_eq!(names(0), json!([["Crete", null], ["Snow", null]]));
+}

@@ -190,3 +190,55 @@ fn an_album_tells_its_period_and_gets_a_cover_that_is_not_black_blurred_or_a_scr
     }
     assert!(client.get("/api/v1/albums").json()["albums"][0]["first"].is_null());
 }
+
+#[test]
+fn an_edit_of_labels_counts_the_photos_that_were_like_that_already() {
+    let home = Household::found();
+    let node = home.serve();
+    let client = node.client();
+    let ids = [("a", "add_albums"), ("b", "add_albums"), ("c", "add_tags")];
+    let ids = ids.map(|(name, list)| add(&client, name, 2019, list));
+    for (change, already) in [
+        (json!({ "add_albums": ["trip"] }), json!(2)),
+        (json!({ "remove_tags": ["Trip"] }), json!(2)),
+        (json!({ "add_albums": ["Trip", "New"] }), Value::Null),
+        (json!({ "add_albums": ["Trip"], "rating": 3 }), Value::Null),
+    ] {
+        let edit = json!({ "ids": ids, "group": true, "change": change });
+        let done = client.send("POST", "/api/v1/edits", &edit).is(200).json();
+        assert_eq!(
+            [&done["photos"], &done["already"]],
+            [&json!(3), &already],
+            "{change}"
+        );
+    }
+}
+
+#[test]
+fn labels_and_searches_named_with_dots_get_names_that_a_browser_can_ask_for() {
+    let home = Household::found();
+    let node = home.serve();
+    let client = node.client();
+    let id = upload(&client, "a", b"a");
+    let dots = [".", ".."];
+    let labels = json!({ "add_albums": dots, "add_tags": dots, "add_people": dots });
+    assert_eq!(change(&client, &id, &labels).status, 200);
+    add(&client, "b", 2019, "add_albums");
+    for name in dots {
+        let search = json!({ "name": name, "query": "rating:5" });
+        let _ = client.send("POST", "/api/v1/searches", &search).is(200);
+    }
+    for (name, in_path) in [("․", "%E2%80%A4"), ("‥", "%E2%80%A5")] {
+        assert_eq!(letters(&client, in_path), "a");
+        home.finds(&format!("tag:\"{name}\""), 1);
+        for list in ["albums", "tags", "people", "searches"] {
+            let path = format!("/api/v1/{list}");
+            let listed = client.get(&path).json();
+            let mut all = listed[list].as_array().unwrap().iter();
+            assert!(all.any(|one| one["name"] == name), "{listed}");
+            let _ = client
+                .ask("DELETE", &format!("{path}/{in_path}"), &[], b"")
+                .is(200);
+        }
+    }
+}

@@ -330,3 +330,29 @@ fn a_photo_gets_the_stars_and_the_caption_of_its_other_files() {
         (&json!(4), &json!("pier"))
     );
 }
+
+#[test]
+fn documents_and_parts_among_uploaded_files_are_counted_as_no_photos() {
+    let home = Household::found();
+    let (photo, _) = imported(&home, |taken| vec![taken.to_owned()]);
+    let node = home.serve();
+    let client = node.client();
+    crate::library::adjustments::upload(&client, "menu.pdf", b"%PDF-1.4");
+    let files = client.get("/api/v1/search").json();
+    let ids = Vec::from_iter(
+        files["photos"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .map(|file| &file["id"]),
+    );
+    let counts = client.send("POST", "/api/v1/upload-counts", &json!({ "ids": ids }));
+    assert_eq!(
+        counts.is(200).json(),
+        json!({ "versions": 0, "parts": 1, "other_files": 1 })
+    );
+
+    let edit = json!({ "ids": [photo["id"]], "group": true, "change": { "add_albums": ["Zoo"] } });
+    let already = || client.send("POST", "/api/v1/edits", &edit).json()["already"].clone();
+    assert_eq!([already(), already()], [Value::Null, json!(1)]);
+}

@@ -49,6 +49,18 @@ fn proposals(home: &Household, card: &str) -> Vec<Value> {
         .unwrap_or_default()
 }
 
+/// Accepts a whole card, and then the proposals that need an answer of their own.
+fn accept_all(home: &Household, card: &str) {
+    home.json(["tidy", card, "--accept"]);
+    let left = proposals(home, card);
+    let own = left.iter().filter(|one| one["needs_own_answer"] == true);
+    let ids = Vec::from_iter(own.map(|one| one["id"].as_str().unwrap()));
+    if !ids.is_empty() {
+        home.run([&["tidy", card, "--accept"], &ids[..]].concat())
+            .succeeded();
+    }
+}
+
 #[test]
 fn a_search_finds_every_folder_but_an_edit_keeps_its_released_meaning() {
     let home = library_with(&[("Backup/a.png", 1)]);

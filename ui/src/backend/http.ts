@@ -351,6 +351,9 @@ export class HttpClient {
   planUploads = (paths: string[], signal: AbortSignal) =>
     data(api.POST('/api/v1/upload-plan', { body: { paths }, signal }));
 
+  /** How many of these new files are no new photos. */
+  uploadCounts = (ids: string[]) => data(api.POST('/api/v1/upload-counts', { body: { ids } }));
+
   /** What the text files of an export say about the others. `lists` has them by their positions in `paths`. */
   uploadDetails = async (paths: string[], lists: ReadonlyMap<number, File>, signal: AbortSignal) => {
     const form = new FormData();

@@ -25,6 +25,7 @@
   let sheet: HTMLElement;
   /** Whether somebody has typed or clicked in it. A click beside it must not discard that work. */
   let isTouched = false;
+  let isWanted = true;
   const touch = () => (isTouched = true);
 
   onMount(() => {
@@ -34,6 +35,7 @@
     if (document.activeElement === sheet) sheet.querySelector<HTMLElement>(CONTROLS)?.focus();
     const lowered = raised(dialog);
     return () => {
+      isWanted = false;
       lowered();
       dialog.close();
       if (before instanceof HTMLElement && before.isConnected) before.focus();
@@ -45,6 +47,11 @@
   function onCancel(event: Event) {
     event.preventDefault();
     onclose();
+  }
+
+  /** A browser closes a dialog on the second Escape in a row, even if its caller keeps it in order to ask first. */
+  function reopen({ currentTarget }: Event & { currentTarget: HTMLDialogElement }) {
+    if (isWanted && !currentTarget.open) currentTarget.showModal();
   }
 </script>
 
@@ -60,6 +67,7 @@
   data-testid={testid}
   aria-labelledby={id}
   oncancel={onCancel}
+  onclose={reopen}
   onclick={(event) => event.target === dialog && !isTouched && onclose()}
 >
   <div

@@ -40,6 +40,8 @@
   let saved = $state<string | null>(null);
   /** The size of the preview without adjustments. */
   let picture = $state.raw<Size>({ width: 3, height: 2 });
+  /** Whether the person is asked what becomes of their changes. */
+  let asksToLeave = $state(false);
   let width = $state(0);
   let height = $state(0);
 
@@ -115,9 +117,17 @@
     }
     actions.dismiss();
   }
+
+  /** Escape, Back and the cross do not say what becomes of the changes. A second Escape withdraws the question. */
+  function onclose() {
+    if (isChanged) asksToLeave = !asksToLeave;
+    else actions.dismiss();
+  }
 </script>
 
-<Dialog testid="editor" title={t('edit.title')} full onclose={() => actions.dismiss()}>
+<svelte:window onbeforeunload={(event) => isChanged && event.preventDefault()} />
+
+<Dialog testid="editor" title={t('edit.title')} full {onclose}>
   <div class="room" bind:clientWidth={width} bind:clientHeight={height}>
     {#if saved !== null}
       <div class="frame" style:width="{frame.width}px" style:height="{frame.height}px">
@@ -220,14 +230,21 @@
   </fieldset>
   {#if acting.fault}<p class="fault" role="alert">{acting.fault}</p>{/if}
   <div class="end">
-    <button
-      class="button reset"
-      data-testid="edit-reset"
-      disabled={isPlain}
-      title={t('edit.kept')}
-      onclick={() => show({})}>{t('edit.reset')}</button
+    {#if asksToLeave && isChanged}
+      <p class="reset question" role="alert" data-testid="edit-question">{t('edit.leave')}</p>
+      <button class="button" onclick={() => (asksToLeave = false)}>{t('edit.leave.not')}</button>
+    {:else}
+      <button
+        class="button reset"
+        data-testid="edit-reset"
+        disabled={isPlain}
+        title={t('edit.kept')}
+        onclick={() => show({})}>{t('edit.reset')}</button
+      >
+    {/if}
+    <button class="button" data-testid="edit-cancel" onclick={() => actions.dismiss()}
+      >{t(asksToLeave && isChanged ? 'edit.leave.go' : 'ask.cancel')}</button
     >
-    <button class="button" onclick={() => actions.dismiss()}>{t('ask.cancel')}</button>
     <button
       class="button primary"
       data-testid="edit-save"
@@ -312,6 +329,11 @@
   .button[aria-pressed='true'] {
     border-color: var(--accent);
     background: var(--accent-soft);
+  }
+
+  .question {
+    align-self: center;
+    font-weight: 600;
   }
 
   .reset {

@@ -1,5 +1,5 @@
 /** Short texts for changes, values and undo results. */
-import type { Adjustments, Change, Label, Undone, Written } from '../backend/types';
+import type { Adjustments, Bulk, Change, Label, Undone, Written } from '../backend/types';
 import { t, texts, type Key } from '../i18n/i18n';
 import { shownName } from '../organise/shown-name';
 import { position } from '../viewer/facts';
@@ -181,7 +181,14 @@ function changedParts(change: Change): string[] {
 }
 
 /** The text of the notice after a change, such as "Tagged 9 photos “beach”". */
-export function changedLine(change: Change, count: number): string {
+export function doneLine(change: Change, { photos, already = 0 }: Bulk): string {
+  const line = changedLine(change, photos - already);
+  return already > 0 && change.add_albums?.length
+    ? `${line} ${t('did.add_albums.already', { count: already })}`
+    : line;
+}
+
+function changedLine(change: Change, count: number): string {
   const [key, ...others] = Object.keys(change).filter((name) => isSet(change[name as keyof Change]));
   const line = key !== undefined && others.length === 0 ? singleChange(key, change, count) : null;
   return line ?? t('actions.changed', { count, what: changeLine(change) });

@@ -7,7 +7,7 @@
   import CheckDialog from './CheckDialog.svelte';
   import Outcome from './Outcome.svelte';
   import { counted, isDrawing, isOver, isWaiting, roughly, share } from './progress';
-  import { receiptLine } from './receipt';
+  import { addedPhotos, receiptLine } from './receipt';
   import ReceiptSafety from './ReceiptSafety.svelte';
   import BackupDropped from './BackupDropped.svelte';
   import RoomDialog from './RoomDialog.svelte';
@@ -27,7 +27,7 @@
   const begun = $derived(job !== null && job.found > 0);
   const part = $derived(job ? share(counted(job)) : 0);
   const versions = $derived(job?.versions ?? 0);
-  const photos = $derived((job?.added ?? 0) - versions - (job?.parts ?? 0) - (job?.other_files ?? 0));
+  const photos = $derived(job ? addedPhotos(job) : 0);
   const rejected = $derived(job?.rejected_count ?? 0);
 
   const title = $derived.by(() => {

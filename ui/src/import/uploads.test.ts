@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { BackendError } from '../backend/backend';
 import type { ImportJob } from '../backend/types';
 import { scriptedBackend, type ScriptedBackend } from '../testing/backend';
+import { addedPhotos } from './receipt';
 import { uploadAll } from './uploads';
 
 const NAMES = ['Photo Details.csv', 'hidden.jpg', 'deleted.jpg', 'unlisted.jpg'];
@@ -66,4 +67,12 @@ it('the files of an encrypted backup are not sent, and the receipt says why', as
   expect(job?.left_out?.map(({ reason }) => reason)).toEqual(
     Array(3).fill(expect.stringContaining('an encrypted backup of Kinfolio')),
   );
+});
+
+it('documents and parts of other photos do not count as added photos', async () => {
+  const backend = scriptedBackend();
+  backend.uploadCounts.mockResolvedValue({ versions: 0, parts: 1, other_files: 1 });
+  const job = await drop(backend);
+  expect(backend.uploadCounts).toHaveBeenCalledWith(job?.ids);
+  expect([job?.added, job && addedPhotos(job)]).toEqual([4, 2]);
 });

@@ -17,6 +17,8 @@ const AGAIN_FIRST_MS = 1000;
 const AGAIN_MAX_MS = 10_000;
 /** Maximum number of files with warnings in the result. */
 const WARNED_MAX = 1000;
+/** So many ids fit into one request. */
+const IDS_MAX = 10_000;
 
 /**
  * All dropped files, including those in folders. Call it during the drop event: the browser clears the list afterwards.
@@ -115,10 +117,24 @@ export async function uploadAll(
     }
   };
   await Promise.all(Array.from({ length: CONCURRENCY }, worker));
+  tell(await countNoPhotos(backend, job.ids, signal));
   const { processed } = job;
   if (signal.aborted)
     tell({ state: 'cancelled', current: null, found: processed, left: job.found - processed });
   else tell({ state: 'done', current: null });
+}
+
+/** Documents, and the videos of Live Photos, are added too, but the receipt must not call them photos. */
+async function countNoPhotos(backend: Backend, ids: readonly string[], signal: AbortSignal) {
+  const sum = { versions: 0, parts: 0, other_files: 0 };
+  for (let from = 0; from < ids.length; from += IDS_MAX) {
+    const ask = () => backend.uploadCounts(ids.slice(from, from + IDS_MAX));
+    // The files are stored, so the import ends even without these numbers.
+    const counts = await untilAnswered(ask, signal).catch(() => null);
+    if (!counts) break;
+    for (const kind of ['versions', 'parts', 'other_files'] as const) sum[kind] += counts[kind];
+  }
+  return sum;
 }
 
 /** The files at these positions that the browser can open. The library takes the others for damaged. */

@@ -5,7 +5,7 @@
   import FormDialog from '../design/FormDialog.svelte';
   import Icon from '../design/Icon.svelte';
   import Menu, { type MenuItem } from '../design/Menu.svelte';
-  import { changedLine } from '../history/change-texts';
+  import { doneLine } from '../history/change-texts';
   import { t, texts } from '../i18n/i18n';
   import { whyUnchanged } from '../selection/actions.svelte';
   import TvDialog from '../tv/TvDialog.svelte';
@@ -72,7 +72,7 @@
     const change = { add_albums: [albumName?.trim() ?? ''] };
     const done = await backend.editMany({ ids: story.rows.map(({ id }) => id) }, change);
     if (done.unchanged) editing.notices.notify(t('actions.unchanged'), 'done');
-    else editing.undoable(changedLine(change, done.photos), done.state);
+    else editing.undoable(doneLine(change, done), done.state);
   }
 </script>
 

@@ -7,6 +7,7 @@
   import Listing from './Listing.svelte';
   import type { Ask } from './menu';
   import { byName, collator } from './organise.svelte';
+  import ReplacedNames from './ReplacedNames.svelte';
   import { shownName } from './shown-name';
 
   const { organise } = getEditing();
@@ -72,6 +73,7 @@
 </script>
 
 <Listing list="albums" bind:typed bind:room batch={BATCH} found={entries.length} bind:asking>
+  <ReplacedNames />
   <!-- The cards are the controls. Arrow keys move between them. -->
   <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
   <ul bind:this={list} aria-label={t('organise.albums')} onkeydown={onKey}>

@@ -21,6 +21,7 @@
   import LabelDialogs from './LabelDialogs.svelte';
   import { menuOf, type Ask } from './menu';
   import { collator } from './organise.svelte';
+  import ReplacedNames from './ReplacedNames.svelte';
   import { shownName } from './shown-name';
   import { sectionsByStop } from './stops';
   import { above, branchAt, lastPart, treeOf } from './tree';
@@ -266,6 +267,7 @@
       {#if album && hasCover}
         <AlbumCover {album} {total} folded={folding.isFolded} onplay={() => void play()} onadd={addPhotos} />
       {/if}
+      {#if page.name === 'album'}<ReplacedNames only={label} --replaced-inset="var(--gutter)" />{/if}
       {#if album?.shared && !connection.isAway && may('POST /api/v1/held-changes')}
         <div class="unshared"><UnsharedChanges album={label} /></div>
       {/if}

@@ -108,6 +108,46 @@ describe('an open album', () => {
   });
 });
 
+const asksBeforeReload = () => !dispatchEvent(new Event('beforeunload', { cancelable: true }));
+
+describe('the picker', () => {
+  it('takes all photos with Ctrl+A, asks before a reload, and says how many were new to the album', async () => {
+    const backend = await open(CRETE);
+    const all = Array.from({ length: 59 }, (_, number) => aPhoto(number));
+    backend.search.mockImplementation(async (_query, options) => aPage(all, { ...options, limit: 40 }));
+    await click('album-add-photos');
+    await screen.findByTestId('timeline');
+    await screen.findByTestId('add-photos');
+    expect(asksBeforeReload()).toBe(false);
+    const [tile] = await screen.findAllByTestId('photo-tile');
+    await fireEvent.keyDown(tile as HTMLElement, { key: 'a', ctrlKey: true });
+    await screen.findByText('Add 59 photos');
+    expect(asksBeforeReload()).toBe(true);
+    backend.editMany.mockResolvedValue({ state: 'committed', height: 1, photos: 59, already: 40 });
+    await click('add-photos-go');
+    await screen.findByText(/Added 19 photos to .*Crete.* 40 were in it already\./);
+    expect(asksBeforeReload()).toBe(false);
+  });
+});
+
+describe('an album that two devices have renamed', () => {
+  const renamed = [{ ...anAlbum('Greece'), replaced_name: 'Crete' }];
+
+  it('can get the other name', async () => {
+    const backend = await open({ name: 'albums' }, renamed);
+    await fireEvent.click(await screen.findByText(/Call it .*Crete/));
+    await expectSent(backend.renameLabel, 'albums', 'Greece', 'Crete');
+  });
+
+  it('is found under the name that it has lost, and is asked about once', async () => {
+    await open(CRETE, renamed);
+    await fireEvent.click(await screen.findByText(/Keep .*Greece/));
+    expect(app.browsing.navigation.page).toEqual({ name: 'album', label: 'Greece' });
+    await screen.findByTestId('album-play');
+    expect(screen.queryByTestId('replaced-name')).toBeNull();
+  });
+});
+
 describe('“On this day”', () => {
   const earlier = (years: number) => `${Number(today().slice(0, 4)) - years}${today().slice(4)}`;
 

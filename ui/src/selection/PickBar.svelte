@@ -4,7 +4,7 @@
   import { AsyncAction } from '../design/async-action.svelte';
   import Confirm from '../design/Confirm.svelte';
   import Icon from '../design/Icon.svelte';
-  import { changedLine } from '../history/change-texts';
+  import { doneLine } from '../history/change-texts';
   import { t, texts } from '../i18n/i18n';
   import { queryOf } from '../navigation/pages';
   import { daysOf } from '../organise/album-time';
@@ -26,7 +26,9 @@
   let asksToLeave = $state(false);
 
   const days = $derived(daysOf(album));
-  const picked = $derived(selection.listed.toSorted((a, b) => a.taken_at.localeCompare(b.taken_at)));
+  const picked = $derived(
+    selection.listed.toSorted((a, b) => Number(a.taken_at > b.taken_at) - Number(a.taken_at < b.taken_at)),
+  );
 
   /** Suggests from the results on the screen, or else from the album's own days or the whole library. */
   async function suggest() {
@@ -45,9 +47,12 @@
     const done = await backend.editMany(selection.which(), change);
     browsing.endPicking();
     if (done.unchanged) editing.notices.notify(t('actions.unchanged'), 'done');
-    else editing.undoable(changedLine(change, done.photos), done.state);
+    else editing.undoable(doneLine(change, done), done.state);
   }
 </script>
+
+<!-- The choice is only in this page. -->
+<svelte:window onbeforeunload={(event) => picked.length > 0 && event.preventDefault()} />
 
 <!-- Below the timeline, while photos are picked for an album. -->
 <section data-testid="add-photos" data-count={picked.length} aria-labelledby="pick-title">
@@ -83,7 +88,7 @@
       <button
         class="button primary"
         data-testid="add-photos-go"
-        disabled={picked.length === 0 || acting.busy}
+        disabled={picked.length === 0 || acting.busy || selection.picksLoading > 0}
         onclick={() => void acting.run(add, whyUnchanged)}
       >
         {picked.length === 0 ? t('album.add') : t('album.add.go', { count: picked.length })}

@@ -3,7 +3,7 @@ import type { Request } from '../access/permissions.svelte';
 import { codeOf, messageOf, type Backend } from '../backend/backend';
 import type { Bulk, Change, EditState, Row, PhotoSelection, VersionChoice } from '../backend/types';
 import type { CommandId } from '../commands/keymap';
-import { changedLine } from '../history/change-texts';
+import { doneLine } from '../history/change-texts';
 import { t } from '../i18n/i18n';
 import { RecentAlbums } from './recent.svelte';
 import type { SelectionState } from './selection.svelte';
@@ -282,7 +282,7 @@ export class PhotoActions {
     const opened = this.around.opened();
     const done = await this.orNotify(this.attempt(subject, change));
     if (!done) return;
-    this.around.undoable(t(said, { count: done.photos }), done.state);
+    this.around.undoable(t(said, { count: done.photos - (done.already ?? 0) }), done.state);
     this.forget(opened);
   }
 
@@ -310,8 +310,7 @@ export class PhotoActions {
     if (!done) return false;
     if (change.add_albums) this.recent.add(change.add_albums);
     if (typeof favorite === 'boolean') selection.markFavorite(rows, favorite);
-    if (!subject.row || change.trash !== undefined)
-      this.around.undoable(changedLine(change, done.photos), done.state);
+    if (!subject.row || change.trash !== undefined) this.around.undoable(doneLine(change, done), done.state);
     return true;
   }
 

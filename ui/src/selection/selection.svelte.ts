@@ -21,6 +21,9 @@ export class SelectionState {
   /** While photos are picked for an album, the selection lasts across grids, and nothing but the picker ends it. */
   isPicking = $state(false);
 
+  /** How many times the picker is waiting for all photos of a grid. */
+  picksLoading = $state(0);
+
   private rows = $state.raw(NONE);
   private all = $state.raw<All | null>(null);
   private grid: GridState | null = null;
@@ -165,11 +168,23 @@ export class SelectionState {
   /** Guesses are left out, unless there is nothing else. */
   selectAll(grid: GridState, query: string, total: number): void {
     this.enter(grid);
-    // Photos from several searches cannot be named by one query.
-    if (this.isPicking) return this.set(grid.known(), true);
     this.rows = total === 0 ? grid.guessed : NONE;
     this.all = total === 0 ? null : { query, total, except: NOBODY };
     this.unpreview();
+  }
+
+  /**
+   * Adds all photos of a grid to the picked ones. Photos from several searches cannot be named by one query, so `load`
+   * has to list them. Throws on failure.
+   */
+  async pickAll(load: () => Promise<readonly Row[]>): Promise<void> {
+    this.picksLoading += 1;
+    try {
+      const rows = await load();
+      if (this.isPicking) this.set(rows, true);
+    } finally {
+      this.picksLoading -= 1;
+    }
   }
 
   /** Selecting in another grid starts a new selection. */

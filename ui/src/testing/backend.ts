@@ -280,6 +280,7 @@ function libraryRequests(script: Script) {
     prepareZip: () => '/photos.zip',
     planUploads: (paths) => ({ uploads: paths.map((_, file) => ({ file })) }),
     uploadDetails: [],
+    uploadCounts: { versions: 0, parts: 0, other_files: 0 },
     upload: sample.anUpload,
     importArchives: sample.RUNNING_IMPORT,
   });

@@ -6,7 +6,7 @@
   import Icon from '../design/Icon.svelte';
   import Menu from '../design/Menu.svelte';
   import { t, texts } from '../i18n/i18n';
-  import { linesOf, verbOf } from './lines';
+  import { goesWithCard, linesOf, verbOf } from './lines';
   import Proposal from './Proposal.svelte';
   import { unitOf, type TidyState } from './tidy-state.svelte';
 
@@ -62,7 +62,8 @@
         <span>{t(`app.${unitOf(name)}`, { count: card.photos })}</span>
       </h3>
       <p>
-        {#if card.acceptable > 0}{t(`tidy.${name}.effect`, { size: texts.bytes(card.bytes) })}{/if}
+        {#if lines.some(goesWithCard)}{t(`tidy.${name}.effect`, { size: texts.bytes(card.bytes) })}{/if}
+        {#if lines.some((line) => line.needs_own_answer)}{t('tidy.own.answer')}{/if}
         {t('tidy.lead')}
       </p>
     </div>
@@ -77,7 +78,7 @@
         >
       {/if}
       {@render button('dismiss', t(only ? 'tidy.dismiss' : 'tidy.dismiss.all'))}
-      {#if card.acceptable > 0}
+      {#if lines.some(goesWithCard)}
         {@render button('accept', t(only ? verbOf(name, only) : `tidy.${name}.go.all`))}
       {/if}
     </div>

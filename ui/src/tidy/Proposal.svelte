@@ -1,11 +1,21 @@
 <script lang="ts">
   import { getConnection, getEditing } from '../app/parts';
-  import type { CardName, ProposedPhoto, TidyAnswer, TidyBody } from '../backend/types';
+  import { codeOf } from '../backend/backend';
+  import type { CardName, TidyAnswer, TidyBody } from '../backend/types';
   import { restoreFocus } from '../design/focus';
   import { t, texts } from '../i18n/i18n';
   import { shownName } from '../organise/shown-name';
   import { periodName } from '../timeline/period';
-  import { isTrip, PICTURES, tripAfter, verbOf, type Line, type TripCorrection } from './lines';
+  import {
+    goesWithCard,
+    isForAlbum,
+    isTrip,
+    PICTURES,
+    tripAfter,
+    verbOf,
+    type Line,
+    type Offer,
+  } from './lines';
   import Pictures from './Pictures.svelte';
   import ProposalPhotos from './ProposalPhotos.svelte';
   import { unitOf, type TidyState } from './tidy-state.svelte';
@@ -29,7 +39,15 @@
   const NAMES_MAX = 3;
 
   /** What the dialog shows. The line may get more proposals while it is open, which it must not answer. */
-  let opened = $state.raw<{ chosen: TripCorrection; photos: readonly ProposedPhoto[] } | null>(null);
+  let opened = $state.raw<Offer | null>(null);
+  let tripFields = $state<{ load: () => Promise<void> }>();
+  const isOpen = $derived(opened !== null);
+
+  $effect(() => {
+    if (!isOpen) return;
+    tidy.hasDialog = true;
+    return () => (tidy.hasDialog = false);
+  });
 
   const time = $derived.by(() => {
     const hours = Math.abs(line.shift_seconds ?? 0) / 3600;
@@ -74,13 +92,23 @@
   const kept = $derived(card === 'stacks' ? [...new Set(line.photos.flatMap(({ keep }) => keep ?? []))] : []);
 
   const canChange = $derived(isTrip(card, line));
-  const nameLabel = $derived.by(() => {
-    if (needsName) return t('tidy.name');
-    return line.reason === 'new_album' ? t('saved.name') : undefined;
-  });
+  /** The card's button does not answer such a line, so it has a button even if it is the only one. */
+  const hasOwnButton = $derived(!isOnly || !goesWithCard(line));
 
-  async function answer(answer: TidyAnswer, details: Partial<TidyBody> = {}) {
-    await tidy.answer({ card, answer, proposals: line.ids, except: [], ...details });
+  async function answer(answer: TidyAnswer) {
+    await tidy.answer({ card, answer, proposals: line.ids, except: [] });
+    await restoreFocus();
+  }
+
+  /** Accepts what the dialog shows. After an error it stays open, with the photos that are proposed now. */
+  async function acceptOffer(details: Partial<TidyBody>) {
+    try {
+      await tidy.send({ card, answer: 'accept', ...opened?.chosen, ...details });
+    } catch (error) {
+      if (codeOf(error) === 'proposals_changed' && opened && isForAlbum(line))
+        await (tripFields?.load() ?? look());
+      throw error;
+    }
     await restoreFocus();
   }
 
@@ -91,9 +119,11 @@
   }
 
   async function look() {
-    const { ids } = line;
-    const photos = await tidy.photosOf(card, line);
-    opened = photos.length > 0 ? { chosen: { proposals: ids }, photos } : null;
+    const { ids, names, reason } = line;
+    const album = isForAlbum(line) ? { title: names[0] ?? '', reason } : undefined;
+    // The fields of a trip load its photos.
+    const photos = canChange ? [] : await tidy.photosOf(card, line);
+    opened = canChange || photos.length > 0 ? { chosen: { proposals: ids }, photos, album } : null;
   }
 
   async function accept() {
@@ -116,7 +146,7 @@
   {:else}
     <p><strong dir="auto" {title}>{title}</strong> <span>{facts.join(' · ')}</span></p>
   {/if}
-  {#if !isOnly || canChange || needsName || !line.acceptable}
+  {#if hasOwnButton || canChange}
     <div>
       {#if canChange && !needsName}
         <button class="button" data-testid="proposal-change" onclick={look}>{t('tidy.trip.change')}</button>
@@ -129,10 +159,10 @@
           onclick={({ detail }) => detail < 2 && answer('dismiss')}>{t('tidy.dismiss')}</button
         >
       {/if}
-      {#if !isOnly || needsName || !line.acceptable}
+      {#if hasOwnButton}
         <button
           class="button"
-          class:primary={isOnly && !line.acceptable}
+          class:primary={isOnly}
           data-testid="proposal-accept"
           disabled={tidy.busy}
           onclick={({ detail }) => detail < 2 && accept()}>{needsName ? t('tidy.give.name') : go}</button
@@ -141,22 +171,20 @@
     </div>
   {/if}
   {#if opened}
-    {@const { chosen, photos } = opened}
     <ProposalPhotos
       {title}
-      {photos}
+      offer={opened}
       {go}
-      {nameLabel}
       {card}
-      act={(ticked, except, name) =>
-        line.acceptable ? answer('accept', { ...chosen, except, ...(name && { name }) }) : askForDate(ticked)}
+      act={(ticked, details) => (line.acceptable ? acceptOffer(details) : askForDate(ticked))}
       onclose={() => (opened = null)}
     >
       {#if canChange}
         <TripFields
+          bind:this={tripFields}
           {line}
           next={tripAfter(line, lines)}
-          onchange={(chosen, photos) => (opened &&= { chosen, photos })}
+          onchange={(offer) => (opened &&= { ...opened, ...offer })}
         />
       {/if}
     </ProposalPhotos>

@@ -1,64 +1,112 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
-  import { SvelteSet } from 'svelte/reactivity';
-  import { messageOf } from '../backend/backend';
-  import type { CardName, ProposedPhoto } from '../backend/types';
+  import { onMount, type Snippet } from 'svelte';
+  import { SvelteMap } from 'svelte/reactivity';
+  import { getEditing } from '../app/parts';
+  import type { CardName, Counted, TidyBody } from '../backend/types';
   import FormDialog from '../design/FormDialog.svelte';
-  import { t } from '../i18n/i18n';
-  import { periodName } from '../timeline/period';
   import Thumbnail from '../design/Thumbnail.svelte';
+  import { t, texts } from '../i18n/i18n';
+  import { tidied, twinOf } from '../organise/names';
+  import { shownName } from '../organise/shown-name';
+  import { periodName } from '../timeline/period';
+  import type { Offer } from './lines';
+  import { whyUnanswered } from './tidy-state.svelte';
 
   interface Props {
     title: string;
-    photos: readonly ProposedPhoto[];
-    /** The text of the button that calls `act`. */
+    offer: Offer;
+    /** The text of the button that calls `act`, unless the photos go into an album. */
     go: string;
-    /** Set if it asks for the name of the album. */
-    nameLabel: string | undefined;
     card: CardName;
-    /** Gets the ticked photos, the others, and the name that was typed. */
-    act: (chosen: string[], except: string[], name: string) => Promise<void>;
+    /** Gets the ticked photos, and what the person has changed. Throws on failure. */
+    act: (ticked: string[], details: Pick<TidyBody, 'except' | 'also' | 'name'>) => Promise<void>;
     onclose: () => void;
     /** Further fields. */
     children: Snippet;
   }
 
-  const { title, photos, go, nameLabel, card, act, onclose, children }: Props = $props();
+  const { title, offer, go, card, act, onclose, children }: Props = $props();
+  const { organise } = getEditing();
 
   /** Photos that are shown at first, and with each request for more. */
   const STEP = 120;
 
-  const except = new SvelteSet<string>();
+  /** The ticks that the person has set or removed. They stay when a trip gets other days. */
+  const ticks = new SvelteMap<string, boolean>();
   let limit = $state(STEP);
-  let name = $state('');
+  let typed = $state('');
+  /** The album that has the typed name already, while the person is asked about it. */
+  let twin = $state.raw<Counted | null>(null);
+
+  const { photos, album } = $derived(offer);
+  const name = $derived(tidied('albums', typed));
+  const heading = $derived(album && card === 'trips' ? shownName(album.title) : title);
+  const isTicked = ({ id, proposed = true }: Offer['photos'][number]) => ticks.get(id) ?? proposed;
+  const idsOf = (some: Offer['photos']) => some.map(({ id }) => id);
+  const ticked = $derived(photos.filter(isTicked));
+  const isTrip = $derived(photos[0]?.proposed !== undefined);
+  const doubtful = $derived(photos.filter(({ proposed }) => proposed === false).length);
+  const isAdding = $derived(album?.reason === 'existing_album' && name === '');
+  /** A day needs a name, and a name has to be compared with those of all albums. */
+  const isNameOpen = $derived(name === '' ? album?.reason === 'busy_day' : organise.albums === null);
+  const nameLabel = $derived.by(() => {
+    if (album?.reason === 'busy_day') return t('tidy.name');
+    return t(album?.reason === 'existing_album' ? 'tidy.name.new' : 'saved.name');
+  });
 
   /** What the two photos of a pair are called. */
   const pair = $derived.by(() => {
     if (card === 'twins') return [t('tidy.later'), t('tidy.earlier')];
     return [t(card === 'stacks' ? 'tidy.shot' : 'tidy.copy'), t('tidy.kept')];
   });
-  const chosen = $derived(photos.map(({ id }) => id).filter((id) => !except.has(id)));
+
+  onMount(() => (album ? organise.show() : undefined));
+
+  /** Whether no album has the name yet. People also type a name as the app shows it in their language. */
+  function isNameFree(): boolean {
+    if (!album || isAdding) return true;
+    const albums = organise.albums ?? [];
+    const wanted = name || album.title;
+    const isShownSo = (one: Counted) => twinOf(wanted, [{ ...one, name: shownName(one.name) }], null);
+    twin = twinOf(wanted, albums, null) ?? albums.find(isShownSo) ?? null;
+    return twin === null;
+  }
+
+  function send(name: string): Promise<void> {
+    const except = idsOf(photos.filter((photo) => photo.proposed !== false && !isTicked(photo)));
+    const also = idsOf(ticked.filter(({ proposed }) => proposed === false));
+    return act(idsOf(ticked), { except, ...(also.length > 0 && { also }), ...(name && { name }) });
+  }
+
+  /** The time of day tells the photos of a trip's first and last day from those at home. */
+  function dateOf(time: string): string {
+    if (!isTrip || !time.includes('T')) return periodName(time, 'short');
+    return texts.date(time, { month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit' });
+  }
 </script>
+
+<svelte:window onbeforeunload={(event) => (name !== '' || ticks.size > 0) && event.preventDefault()} />
 
 <FormDialog
   name="proposed"
   testid="proposed"
-  {title}
+  title={heading}
   wide
-  {go}
-  disabled={chosen.length === 0}
-  act={() => act(chosen, [...except], name.trim())}
-  why={messageOf}
+  go={album ? t(isAdding ? 'tidy.add' : 'tidy.trips.go') : go}
+  disabled={ticked.length === 0 || isNameOpen}
+  ready={isNameFree}
+  act={() => send(name)}
+  why={whyUnanswered}
   {onclose}
 >
-  {#if nameLabel}
+  {#if album}
     <label class="field">
       <span>{nameLabel}</span>
       <input
-        bind:value={name}
+        bind:value={typed}
         class="input"
         data-testid="proposed-name"
-        placeholder={title}
+        placeholder={album.reason === 'new_album' ? heading : undefined}
         maxlength="100"
         autocomplete="off"
         dir="auto"
@@ -66,19 +114,23 @@
     </label>
   {/if}
   {@render children()}
-  <p>{t('tidy.look.hint')}</p>
+  <p>
+    {t('tidy.look.hint')}
+    {#if doubtful > 0}{t('tidy.trip.doubtful', { count: doubtful })}{/if}
+  </p>
   <ul class:pairs={photos[0]?.keep}>
-    {#each photos.slice(0, limit) as { id, keep, taken_at }, index (id)}
+    {#each photos.slice(0, limit) as photo, index (photo.id)}
+      {@const { id, keep, taken_at } = photo}
       <li>
         <label>
           <Thumbnail {id} />
           <input
             type="checkbox"
             aria-label={t('tidy.photo', { number: index + 1 })}
-            checked={!except.has(id)}
-            onchange={() => except.delete(id) || except.add(id)}
+            checked={isTicked(photo)}
+            onchange={() => ticks.set(id, !isTicked(photo))}
           />
-          {keep ? pair[0] : periodName(taken_at ?? '', 'short')}
+          {keep ? pair[0] : dateOf(taken_at ?? '')}
         </label>
         {#if keep}<div><Thumbnail id={keep} />{pair[1]}</div>{/if}
       </li>
@@ -90,6 +142,20 @@
     >
   {/if}
 </FormDialog>
+{#if twin}
+  {@const known = twin.name}
+  <FormDialog
+    name="proposed-twin"
+    title={t('tidy.twin', { name: texts.isolated(shownName(known)) })}
+    go={t('tidy.add')}
+    decline={t('tidy.twin.other')}
+    act={() => send(known).then(onclose)}
+    why={whyUnanswered}
+    onclose={() => (twin = null)}
+  >
+    <p>{t('tidy.twin.lead', { count: twin.count })}</p>
+  </FormDialog>
+{/if}
 
 <style>
   ul {

@@ -14,7 +14,9 @@
   const tidy = new TidyState(getEditing());
   const { progress } = tidy;
 
-  const card = $derived(progress.fault ? null : progress.value?.card);
+  /** An open dialog stays while the library cannot be reached, because it may have a name and a choice of photos. */
+  const fault = $derived(tidy.hasDialog ? null : progress.fault);
+  const card = $derived(fault ? null : progress.value?.card);
 
   onMount(() => progress.follow());
 </script>
@@ -27,14 +29,14 @@
         class="button"
         data-testid="tidy-skip"
         disabled={tidy.busy}
-        onclick={() => void tidy.skip(card.card).then(restoreFocus)}
+        onclick={({ detail }) => detail < 2 && void tidy.skip(card.card).then(restoreFocus)}
       >
         {t('tidy.skip')}
       </button>
     {/if}
   {/snippet}
-  {#if progress.fault}
-    <Empty testid="tidy-fault" icon="warning" title={progress.fault}>
+  {#if fault}
+    <Empty testid="tidy-fault" icon="warning" title={fault}>
       <button class="button" onclick={() => void progress.load()}>{t('app.retry')}</button>
     </Empty>
   {:else if !progress.value}

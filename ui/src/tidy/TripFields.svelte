@@ -1,17 +1,17 @@
 <script lang="ts">
+  import { onMount } from 'svelte';
   import { getConnection } from '../app/parts';
   import { codeOf, isAbort, messageOf } from '../backend/backend';
-  import type { ProposedPhoto } from '../backend/types';
   import { t, texts } from '../i18n/i18n';
   import { shownName } from '../organise/shown-name';
-  import type { Line, TripCorrection } from './lines';
+  import type { Line, Offer } from './lines';
 
   interface Props {
     line: Line;
     /** The trip after this one. */
     next: Line | undefined;
     /** Gets each correction with its photos. There are none until they are known. */
-    onchange: (correction: TripCorrection, photos: readonly ProposedPhoto[]) => void;
+    onchange: (offer: Offer) => void;
   }
 
   const props: Props = $props();
@@ -28,18 +28,26 @@
   let fault = $state<string | null>(null);
   let asking: AbortController | undefined;
 
-  async function change() {
+  const nextNow = () => (props.next?.key === next?.key ? props.next : next);
+
+  onMount(() => {
+    void load();
+    return () => asking?.abort();
+  });
+
+  /** Loads the photos of the chosen days, for the proposals as they are now. */
+  export async function load() {
     asking?.abort();
     const { signal } = (asking = new AbortController());
-    const proposals = join && next ? [...line.ids, ...next.ids] : line.ids;
+    const proposals = [...props.line.ids, ...(join ? (nextNow()?.ids ?? []) : [])];
     const days = { ...(first && { first_day: first }), ...(last && { last_day: last }) };
-    const correction = { proposals, join, ...days };
-    props.onchange(correction, []);
+    const chosen = { proposals, join, ...days };
+    props.onchange({ chosen, photos: [] });
     try {
       const trip = await backend.correctedTrip({ proposals: proposals.join(), ...days }, signal);
       if (signal.aborted) return;
       fault = null;
-      props.onchange(correction, trip.photos);
+      props.onchange({ chosen, photos: trip.photos_of_days ?? [], album: trip });
     } catch (error) {
       if (!isAbort(error)) fault = codeOf(error) === 'bad_change' ? t('tidy.trip.empty') : messageOf(error);
     }
@@ -48,18 +56,18 @@
   function toggleJoin() {
     join = !join;
     last = dayOf((join ? next : line)?.period[1]);
-    void change();
+    void load();
   }
 </script>
 
 <div class="days">
   <label class="field">
     <span>{t('tidy.trip.first')}</span>
-    <input class="input" type="date" data-testid="trip-first" bind:value={first} onchange={change} />
+    <input class="input" type="date" data-testid="trip-first" bind:value={first} onchange={load} />
   </label>
   <label class="field">
     <span>{t('tidy.trip.last')}</span>
-    <input class="input" type="date" data-testid="trip-last" bind:value={last} onchange={change} />
+    <input class="input" type="date" data-testid="trip-last" bind:value={last} onchange={load} />
   </label>
 </div>
 {#if next}
@@ -68,13 +76,20 @@
     {t('tidy.trip.join', { name: texts.isolated(shownName(next.names[0] ?? '')) })}
   </label>
 {/if}
-{#if fault}<p role="alert">{fault}</p>{/if}
+{#if fault}
+  <p role="alert">{fault} <button type="button" class="button" onclick={load}>{t('app.retry')}</button></p>
+{/if}
 
 <style>
   .days {
     display: grid;
     grid-template-columns: repeat(2, minmax(0, 1fr));
     gap: var(--space-3);
+  }
+
+  .days input {
+    width: 100%;
+    min-width: 0;
   }
 
   .join {

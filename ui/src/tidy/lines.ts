@@ -1,13 +1,13 @@
 /** Joins the like proposals of a card into lines, each of which gets one answer. Pure. */
-import type { CardName, ProposalBody, TidyBody, TidyCard } from '../backend/types';
+import type { CardName, ProposalBody, ProposedPhoto, TidyBody, TidyCard } from '../backend/types';
 import type { Key } from '../i18n/i18n';
 
 /** One proposal, or several for the same reason. */
 export interface Line extends Pick<
   ProposalBody,
-  'reason' | 'acceptable' | 'count' | 'photos' | 'shift_seconds'
+  'reason' | 'acceptable' | 'needs_own_answer' | 'count' | 'photos' | 'shift_seconds'
 > {
-  /** Stays the same while the proposals of a joined line change. */
+  /** Stays the same while the proposals of a joined line, or the photos of an album, change. */
   key: string;
   /** What an answer names: the ids of the proposals, or the version of the card. */
   ids: string[];
@@ -19,6 +19,15 @@ export interface Line extends Pick<
 
 /** What a person has changed about a proposed trip. */
 export type TripCorrection = Pick<TidyBody, 'join' | 'first_day' | 'last_day'> & { proposals: string[] };
+
+/** What the dialog of a line shows, and what its answer names. */
+export interface Offer {
+  chosen: TripCorrection;
+  /** A photo that is not `proposed` begins unticked. */
+  photos: readonly (ProposedPhoto & { proposed?: boolean })[];
+  /** The album that gets the photos. Joining trips can change it. */
+  album?: Pick<ProposalBody, 'title' | 'reason'>;
+}
 
 /** A trip that begins later than this after another one is not offered as its continuation. */
 const PAUSE_MS_MAX = 45 * 86_400_000;
@@ -34,7 +43,8 @@ export function isSampled(card: CardName): boolean {
 export function linesOf(card: TidyCard): Line[] {
   const groups = new Map<string, [ProposalBody, ...ProposalBody[]]>();
   for (const proposal of card.proposals) {
-    const key = standsAlone(proposal) ? proposal.id : proposal.reason;
+    let key = standsAlone(proposal) ? proposal.id : proposal.reason;
+    if (isForAlbum(proposal) && !groups.has(`album ${proposal.title}`)) key = `album ${proposal.title}`;
     const group = groups.get(key);
     if (group) group.push(proposal);
     else groups.set(key, [proposal]);
@@ -59,20 +69,27 @@ export function tripAfter(line: Line, lines: readonly Line[]): Line | undefined 
 }
 
 /** The text of the button that accepts a line. It says what happens. */
-export function verbOf(card: CardName, { acceptable, reason }: Line): Key {
+export function verbOf(card: CardName, { acceptable, reason }: Pick<Line, 'acceptable' | 'reason'>): Key {
   if (!acceptable) return 'tidy.set.date';
   return reason === 'existing_album' ? 'tidy.add' : `tidy.${card}.go`;
 }
 
+/** Whether the card's own button accepts a line. */
+export function goesWithCard({ acceptable, needs_own_answer }: Line): boolean {
+  return acceptable && !needs_own_answer;
+}
+
+export function isForAlbum({ reason }: Pick<ProposalBody, 'reason'>): boolean {
+  return ['new_album', 'existing_album', 'busy_day'].includes(reason);
+}
+
 /** Each album, clock and question needs a decision of its own. */
-function standsAlone({ reason, acceptable, shift_seconds }: ProposalBody): boolean {
-  return (
-    !acceptable || Boolean(shift_seconds) || ['new_album', 'existing_album', 'busy_day'].includes(reason)
-  );
+function standsAlone(proposal: ProposalBody): boolean {
+  return !proposal.acceptable || Boolean(proposal.shift_seconds) || isForAlbum(proposal);
 }
 
 function joined(card: CardName, key: string, group: [ProposalBody, ...ProposalBody[]]): Line {
-  const [{ reason, acceptable, shift_seconds = null }] = group;
+  const [{ reason, acceptable, needs_own_answer = false, shift_seconds = null }] = group;
   const times = group.flatMap(({ first, last }) => (first && last ? [first, last] : [])).sort();
   // The first photo of each proposal comes before the second of any.
   const photos = Array.from({ length: PICTURES }, (_, at) =>
@@ -85,6 +102,7 @@ function joined(card: CardName, key: string, group: [ProposalBody, ...ProposalBo
     ids: group.map(({ id }) => id),
     reason,
     acceptable,
+    needs_own_answer,
     shift_seconds,
     count: group.reduce((sum, { count }) => sum + count, 0),
     photos: [...new Map(photos.flat().map((photo) => [photo.id, photo])).values()].slice(0, PICTURES),

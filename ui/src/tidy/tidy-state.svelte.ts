@@ -15,6 +15,11 @@ export function unitOf(card: CardName): 'files' | 'photos' {
   return card === 'clutter' ? 'files' : 'photos';
 }
 
+/** The text for an answer that has failed. */
+export function whyUnanswered(error: unknown): string {
+  return codeOf(error) === 'proposals_changed' ? messageOf(error) : whyUnchanged(error);
+}
+
 interface Progress {
   /** The number of cards that have proposals, with the skipped ones. */
   total: number;
@@ -30,6 +35,8 @@ export class TidyState {
   busy = $state(false);
   /** Whether the proposals were last read because of a change elsewhere, and not after a click on this page. */
   isUnasked = false;
+  /** Whether the photos of a proposal are open. */
+  hasDialog = $state(false);
 
   private readonly editing: Editing;
   /** The card on the page. It stays until it is answered, skipped or gone, even if an earlier card appears. */
@@ -65,8 +72,13 @@ export class TidyState {
     }
   }
 
-  /** A notice shows the result. */
+  /** A notice shows the result or the error. */
   async answer(body: TidyBody): Promise<void> {
+    await this.send(body).catch((error: unknown) => this.editing.notices.notify(whyUnanswered(error)));
+  }
+
+  /** The same for a dialog, which has to stay open after an error. Throws on failure. */
+  async send(body: TidyBody): Promise<void> {
     if (this.busy) return;
     this.busy = true;
     try {
@@ -81,15 +93,14 @@ export class TidyState {
           state,
         );
       if (stayed.length > 0) this.editing.notices.notify(t('tidy.stayed', { count: stayed.length }));
+      this.held = null;
     } catch (error) {
-      this.editing.notices.notify(
-        codeOf(error) === 'proposals_changed' ? messageOf(error) : whyUnchanged(error),
-      );
       this.editing.connection.trouble(error);
+      throw error;
+    } finally {
+      await this.progress.load();
+      this.busy = false;
     }
-    this.held = null;
-    await this.progress.load();
-    this.busy = false;
   }
 
   private async showWithout(skipped: readonly CardName[]): Promise<void> {

@@ -1,20 +1,27 @@
-import { cleanup, fireEvent, render, screen } from '@testing-library/svelte';
+import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/svelte';
 import { afterEach, expect, it } from 'vitest';
 import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
-import type { CardName, ProposalBody, TidyCard } from '../backend/types';
+import type { CardName, ProposalBody, TidyBody, TidyCard } from '../backend/types';
 import Root from '../Root.svelte';
 import { scriptedBackend } from '../testing/backend';
 import { faults } from '../testing/accessibility';
 import { expectSent } from '../testing/requests';
-import { atRisk } from '../testing/fixtures';
+import { anAlbum, atRisk, DISK_FULL } from '../testing/fixtures';
 
 let app: App;
 
 async function openTidyUp(acceptable = true, reason: ProposalBody['reason'] = 'clock_reset') {
   const backend = scriptedBackend();
   const ids = backend.photos.slice(0, 2).map(({ id }) => id);
-  const proposal = { id: 'one', reason, title: 'Canon', acceptable, count: 2 } as const;
+  const proposal = {
+    id: 'one',
+    reason,
+    title: 'Canon',
+    acceptable,
+    count: 2,
+    needs_own_answer: reason === 'busy_day',
+  } as const;
   backend.proposals.mockResolvedValue([
     {
       card: 'clocks',
@@ -66,6 +73,39 @@ async function openWith(cards: TidyCard[]) {
   return backend;
 }
 
+async function submitWithName(value: string) {
+  await fireEvent.input(screen.getByTestId('proposed-name'), { target: { value } });
+  await waitFor(() => expect(screen.getByTestId('proposed-go')).toHaveProperty('disabled', false));
+  await fireEvent.click(screen.getByTestId('proposed-go'));
+}
+
+const ROME = { reason: 'new_album', title: 'Rome', first: '2019-08-12', last: '2019-08-13' } as const;
+const ROME_ANSWER = {
+  card: 'trips',
+  answer: 'accept',
+  proposals: ['0'],
+  except: [] as string[],
+  join: false,
+  first_day: ROME.first,
+  last_day: ROME.last,
+} satisfies TidyBody;
+
+/** Opens the dialog of a trip whose second photo is not proposed. */
+async function openRome() {
+  const card = aCard('trips', ROME);
+  const backend = await openWith([card]);
+  backend.albums.list.mockResolvedValue([anAlbum('Italy', 7)]);
+  const photos_of_days = ['a', 'b', 'c'].map((id) => ({
+    id,
+    taken_at: '2019-08-12T15:30:00+02:00',
+    proposed: id !== 'b',
+  }));
+  backend.correctedTrip.mockResolvedValue({ ...(card.proposals[0] as ProposalBody), photos_of_days });
+  await fireEvent.click(screen.getByTestId('proposal-change'));
+  await screen.findByLabelText('Photo 3');
+  return backend;
+}
+
 afterEach(() => {
   app.stop();
   cleanup();
@@ -107,8 +147,8 @@ it('leaves out the photos that were unticked', async () => {
 it('asks what a day with many photos was, and gives its album that name', async () => {
   const { backend } = await openTidyUp(true, 'busy_day');
   await fireEvent.click(screen.getByText('Name it'));
-  await fireEvent.input(await screen.findByTestId('proposed-name'), { target: { value: 'Zoo ' } });
-  await fireEvent.click(screen.getByTestId('proposed-go'));
+  expect(await screen.findByTestId('proposed-go')).toHaveProperty('disabled', true);
+  await submitWithName('Zoo ');
   await expectSent(backend.answerProposals, {
     card: 'clocks',
     answer: 'accept',
@@ -207,13 +247,12 @@ it('shows the photos of a corrected trip before it is accepted', async () => {
     trip('Florence', '2019-08-01', '2019-08-03'),
   );
   const backend = await openWith([card]);
-  const photos = ['a', 'b', 'c'].map((id) => ({ id }));
-  backend.correctedTrip.mockResolvedValue({ ...(card.proposals[0] as ProposalBody), photos });
+  const photos_of_days = ['a', 'b', 'c'].map((id) => ({ id, proposed: true }));
+  backend.correctedTrip.mockResolvedValue({ ...(card.proposals[0] as ProposalBody), photos_of_days });
   await fireEvent.click(screen.getAllByTestId('proposal-change')[1] as HTMLElement);
   await fireEvent.click(await screen.findByLabelText(/Join it with .*Rome/));
   await screen.findByLabelText('Photo 3');
-  await fireEvent.input(screen.getByTestId('proposed-name'), { target: { value: 'Italy' } });
-  await fireEvent.click(screen.getByTestId('proposed-go'));
+  await submitWithName('Italy');
   await expectSent(backend.answerProposals, {
     card: 'trips',
     answer: 'accept',
@@ -223,5 +262,71 @@ it('shows the photos of a corrected trip before it is accepted', async () => {
     join: true,
     first_day: '2019-08-01',
     last_day: '2019-08-13',
+  });
+});
+
+it('skips one step on a double click', async () => {
+  await openWith([aCard('dates', {}), aCard('places', {}), aCard('folders', {})]);
+  await fireEvent.click(screen.getByTestId('tidy-skip'), { detail: 1 });
+  await screen.findByText('2 steps left');
+  await fireEvent.click(screen.getByTestId('tidy-skip'), { detail: 2 });
+  await waitFor(() => expect(screen.getByTestId('tidy-skip')).toHaveProperty('disabled', false));
+  expect(screen.getByTestId('tidy-card').dataset['card']).toBe('places');
+});
+
+it('shows all photos of a trip’s days with their dates, and adds a doubtful one that gets a tick', async () => {
+  const backend = await openRome();
+  const boxes = screen.getAllByLabelText<HTMLInputElement>(/^Photo \d$/);
+  expect(boxes.map(({ checked }) => checked)).toEqual([true, false, true]);
+  expect(screen.getAllByText(/Aug 12, 3:30/)).toHaveLength(3);
+  expect(await faults()).toEqual([]);
+  for (const box of boxes.slice(1)) await fireEvent.click(box);
+  await fireEvent.click(screen.getByTestId('proposed-go'));
+  await expectSent(backend.answerProposals, { ...ROME_ANSWER, except: ['c'], also: ['b'] });
+});
+
+it('asks before a trip goes into an album that has the typed name', async () => {
+  const backend = await openRome();
+  await submitWithName('italy');
+  await fireEvent.click(await screen.findByText('Choose another name'));
+  expect(backend.answerProposals).not.toHaveBeenCalled();
+  await submitWithName('italy');
+  await fireEvent.click(await screen.findByTestId('proposed-twin-go'));
+  await expectSent(backend.answerProposals, { ...ROME_ANSWER, name: 'Italy' });
+  await waitFor(() => expect(screen.queryByTestId('proposed')).toBeNull());
+});
+
+it('keeps the name and the ticks of a trip when saving fails, and when the trip has changed', async () => {
+  const backend = await openRome();
+  await fireEvent.click(screen.getByLabelText('Photo 2'));
+  backend.answerProposals.mockRejectedValueOnce(DISK_FULL);
+  backend.proposals.mockRejectedValueOnce(DISK_FULL);
+  await submitWithName('Honeymoon');
+  await screen.findByText(/The disk is full/);
+
+  backend.answerProposals.mockRejectedValueOnce(new BackendError('proposals_changed', 'Look again.'));
+  backend.proposals.mockResolvedValue([aCard('trips', { ...ROME, id: 'grown' })]);
+  await fireEvent.click(screen.getByTestId('proposed-go'));
+  await screen.findByText('Look again.');
+  await fireEvent.click(screen.getByTestId('proposed-go'));
+  await expectSent(backend.answerProposals, {
+    ...ROME_ANSWER,
+    proposals: ['grown'],
+    also: ['b'],
+    name: 'Honeymoon',
+  });
+});
+
+it('has no button for all albums when each proposal needs an answer of its own', async () => {
+  const backend = await openWith([
+    aCard('trips', { ...ROME, reason: 'existing_album', needs_own_answer: true }),
+  ]);
+  expect(screen.queryByTestId('tidy-accept-all')).toBeNull();
+  await fireEvent.click(screen.getByText('Add to the album'));
+  await expectSent(backend.answerProposals, {
+    card: 'trips',
+    answer: 'accept',
+    proposals: ['0'],
+    except: [],
   });
 });

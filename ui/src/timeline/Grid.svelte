@@ -6,6 +6,7 @@
   import { commandOf, isAllowed, isTyping, keyName, type CommandId } from '../commands/keymap';
   import { isUnfocused, restoreFocus } from '../design/focus';
   import { t } from '../i18n/i18n';
+  import { allRows, LISTED_MAX } from '../selection/all-rows';
   import { headingOf } from './render-budget';
   import DayHeading from './DayHeading.svelte';
   import type { GridState } from './grid-state.svelte';
@@ -45,8 +46,9 @@
     onzoomout,
   }: Props = $props();
   const { viewer, selection, drag, zoom } = getBrowsing();
-  const { may } = getConnection();
-  const { actions } = getEditing();
+  const { may, backend } = getConnection();
+  const editing = getEditing();
+  const { actions } = editing;
 
   const mayKeep = $derived(!selection.isActive && may('POST /api/v1/alike/keep'));
 
@@ -123,7 +125,7 @@
     if (move && from !== null) await step(from, move);
     else if (command === 'move.first') grid.jumpTo(0);
     else if (command === 'move.last') grid.jumpTo(grid.total);
-    else if (command === 'select.all') selection.selectAll(grid, query, total);
+    else if (command === 'select.all') selectAll();
     else if (command === 'select.none') selection.clear();
     else if (command === 'select.toggle' && from !== null) selection.toggle(grid, grid.photosOf(from));
     else if (command === 'burst' && from !== null) await toggleBurst(from);
@@ -142,7 +144,14 @@
     if (!zoom.pinch(step) && step === -1 && selection.count === 0) onzoomout?.();
   }
 
-  $effect(() => selection.offerAll(grid, () => selection.selectAll(grid, query, total)));
+  function selectAll() {
+    if (!selection.isPicking) selection.selectAll(grid, query, total);
+    else if (total > LISTED_MAX) editing.notices.notify(t('pick.too.many', { max: LISTED_MAX }));
+    else if (total === 0) selection.set([...grid.guessed.values()], true);
+    else editing.attempt(() => selection.pickAll(() => allRows(backend, query)));
+  }
+
+  $effect(() => selection.offerAll(grid, selectAll));
 
   async function step(from: string, move: { step: -1 | 1; across: boolean; extend?: boolean }) {
     const row = move.across

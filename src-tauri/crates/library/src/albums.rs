@@ -65,6 +65,8 @@ pub struct Listed {
     pub album: Album,
     /// Its chosen cover, unless that photo has left it.
     pub cover: Option<PhotoFile>,
+    /// The name that another device gave it at the same time as it got this one.
+    pub replaced_name: Option<String>,
 }
 
 /// The settings of all albums that have any.
@@ -90,6 +92,7 @@ pub async fn list(library: &Library, of_whole_photos: bool) -> Result<Vec<Listed
     let settings = settings(library)?;
     let read = move |view: &View| {
         let in_cloud = shared_in_cloud(view)?;
+        let mut replaced = view.replaced_names(LabelKind::Albums)?;
         let listed = counts.into_iter().map(|label| {
             let album = settings.get(&label.name).cloned().unwrap_or_default();
             let cover = album.cover.map(|id| view.photo(&id)).transpose()?.flatten();
@@ -100,6 +103,7 @@ pub async fn list(library: &Library, of_whole_photos: bool) -> Result<Vec<Listed
                 is_shared: in_cloud.contains(&label.name)
                     || album.links.values().any(|link| !link.is_expired(now_ms())),
                 cover: cover.filter(belongs),
+                replaced_name: replaced.remove(&label.name),
                 name: label.name,
                 count: label.count,
                 album,

@@ -1,5 +1,7 @@
 //! Changes photos. Up to [`PHOTOS_MAX`] change in one atomic batch, and more in parts.
 
+mod already;
+
 use kinfolio_catalog::{LabelKind, PhotoChange, WallTime};
 use kinfolio_common::limits::CHANGE_LABELS_MAX;
 use kinfolio_core::Core;
@@ -14,6 +16,7 @@ use crate::albums::{self, AlbumSetting};
 use crate::error::EditError;
 use crate::{Library, fields, pictures};
 
+pub use already::already_so;
 pub use kinfolio_core::reading::near_misses;
 pub use kinfolio_core::reading::selection::{PHOTOS_MAX, Selection};
 pub use kinfolio_core::writing::publishing::Share;

@@ -8,10 +8,12 @@ use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::{Code, FeatureError, Result};
 use kinfolio_core::writing::submit::{Done, PHOTOS_PER_PAYLOAD};
 
-pub use kinfolio_tidy::{Card, Days, Folder, Proposal, Reason, Step, version};
+pub use kinfolio_tidy::{
+    Card, CorrectedTrip, Days, Folder, Proposal, Reason, Step, TripPhoto, version,
+};
 
 use crate::action::Action;
-use crate::{Library, alike};
+use crate::{Library, alike, labels};
 
 /// What people answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,6 +35,8 @@ pub struct Decision {
     pub seen: Option<HashSet<u64>>,
     /// Photos for which they are dismissed in any case.
     pub except: HashSet<FileHash>,
+    /// Further photos of a trip's days for its album.
+    pub also: HashSet<FileHash>,
     /// The answer.
     pub verdict: Verdict,
     /// The name for the album of a single proposal, in place of its title.
@@ -120,29 +124,33 @@ pub async fn proposals(
 /// # Errors
 /// [`TidyError::Changed`], or the catalogue cannot be read.
 pub async fn plan(library: &Library, mut decision: Decision) -> Result<Plan> {
-    let name = decision.name.map(|name| LabelKind::Albums.label(&name));
-    decision.name = name.transpose()?;
+    if let Some(name) = &mut decision.name {
+        let list = LabelKind::Albums;
+        *name = labels::known(library.core(), list, list.label(name)?).await?;
+    }
     let all = proposals(library, Some(decision.card), false).await?;
     let mut chosen = chosen(&all, decision.card, decision.seen.as_ref())?;
-    // A busy day has only its date for a name, so it waits until somebody chooses it or nothing else is left.
-    let is_named = |one: &Proposal| one.reason != Reason::BusyDay;
+    // A name for the only proposal of a card is an answer of its own.
+    let is_named = decision.name.is_some() && chosen.len() == 1;
     if decision.verdict != Verdict::Dismiss
         && means_whole_card(&chosen, decision.seen.as_ref())
-        && chosen.iter().any(is_named)
+        && !is_named
     {
-        chosen.retain(is_named);
+        chosen.retain(|one| !one.needs_own_answer());
     }
     let mut cut_off = Vec::new();
-    if decision.correction != Correction::default() {
+    let mut further = Vec::new();
+    if decision.correction != Correction::default() || !decision.also.is_empty() {
         let trip = corrected(library, chosen.clone(), decision.correction).await?;
-        let kept: HashSet<_> = trip.ids().collect();
+        further = further_photos(&trip, &decision)?;
+        let kept: HashSet<_> = trip.proposal.ids().collect();
         cut_off.extend(
             chosen
                 .iter()
                 .flat_map(Proposal::ids)
                 .filter(|id| !kept.contains(id)),
         );
-        chosen = vec![trip];
+        chosen = vec![trip.proposal];
     }
     let is_one_album = matches!(&chosen[..], [one] if matches!(one.steps[0].1, Step::Album(_)));
     if decision.name.is_some() && !is_one_album {
@@ -158,9 +166,39 @@ pub async fn plan(library: &Library, mut decision: Decision) -> Result<Plan> {
         for id in cut_off {
             plan.push(view.files_of_photo(&id)?, answered(&chosen[0], false));
         }
+        // These photos remember no answer, because they may still be proposed for another trip or event.
+        for id in further {
+            let change = PhotoChange {
+                add_albums: vec![decision.album(&chosen[0]).to_owned()],
+                ..PhotoChange::default()
+            };
+            plan.photos.insert(id);
+            plan.push(view.files_of_photo(&id)?, change);
+        }
         Ok(plan)
     });
     planned.await
+}
+
+impl Decision {
+    /// The album into which the photos of a proposal go.
+    fn album<'a>(&'a self, proposal: &'a Proposal) -> &'a str {
+        self.name.as_ref().unwrap_or(&proposal.title)
+    }
+}
+
+/// The photos that a decision adds to a trip's album although they are not proposed.
+///
+/// # Errors
+/// [`TidyError::Changed`] if one of them is not among the photos of the trip's days.
+fn further_photos(trip: &CorrectedTrip, decision: &Decision) -> Result<Vec<FileHash>> {
+    let mut wanted = trip.photos.clone();
+    wanted.retain(|photo| decision.also.contains(&photo.id));
+    if wanted.len() < decision.also.len() {
+        return Err(TidyError::Changed.into());
+    }
+    wanted.retain(|photo| !photo.is_proposed && decision.verdict != Verdict::Dismiss);
+    Ok(wanted.iter().map(|photo| photo.id).collect())
 }
 
 /// The proposals of a card that have these ids. The card's version, or `None`, stands for all of them.
@@ -191,7 +229,7 @@ pub async fn corrected(
     library: &Library,
     parts: Vec<Proposal>,
     correction: Correction,
-) -> Result<Proposal> {
+) -> Result<CorrectedTrip> {
     let is_one = parts.len() == 1 || parts.len() > 1 && correction.joins;
     if !is_one || parts[0].card != Card::Trips {
         return Err(TidyError::NotOneTrip.into());
@@ -230,7 +268,7 @@ impl Plan {
     ) -> Result<()> {
         let answered = |accepted| answered(proposal, accepted);
         let mut copies = BTreeMap::<FileHash, Vec<FileHash>>::new();
-        let album = decision.name.as_ref().unwrap_or(&proposal.title);
+        let album = decision.album(proposal);
         // The photos that get the same area then share an edit.
         let mut steps = proposal.steps.clone();
         steps.sort_by_key(|(_, step)| match step {
@@ -263,7 +301,7 @@ impl Plan {
                 Step::Place(guess) => change.guessed_position = Some(guess),
                 Step::Move(position) => change.position = Some(Some(position)),
                 Step::Album(area) => {
-                    (change.add_albums, change.guessed_position) = (vec![album.clone()], area);
+                    (change.add_albums, change.guessed_position) = (vec![album.to_owned()], area);
                 }
                 Step::RemoveCaption => change.caption = Some(String::new()),
             }

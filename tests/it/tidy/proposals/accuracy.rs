@@ -7,7 +7,7 @@ use harness::library::Household;
 use serde_json::Value;
 use sha2::{Digest, Sha256};
 
-use super::proposals;
+use super::{accept_all, proposals};
 
 const CARDS: [&str; 7] = [
     "copies", "clutter", "clocks", "dates", "places", "folders", "trips",
@@ -57,12 +57,8 @@ fn most_proposals_for_a_generated_family_are_right_and_each_card_has_one_undo() 
         if home.json(["tidy", card, "--accept"])["photos"] != 0 {
             home.json(["undo"]);
             assert_eq!(proposals(&home, card), before);
-            home.json(["tidy", card, "--accept"]);
         }
-        // Days without a name are accepted only once they are all that is left.
-        if card == "trips" {
-            home.json(["tidy", card, "--accept"]);
-        }
+        accept_all(&home, card);
         assert!(
             proposals(&home, card)
                 .iter()

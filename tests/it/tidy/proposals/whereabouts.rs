@@ -369,4 +369,108 @@ fn accepting_all_trips_leaves_a_busy_day_for_a_person_to_name() {
     assert_eq!(reasons(), json!(["busy_day", "new_album"]));
     home.json(["tidy", "trips", "--accept"]);
     assert_eq!(reasons(), json!(["busy_day"]));
+
+    let again = home.run(["tidy", "trips", "--accept"]).succeeded();
+    assert_eq!(
+        again.stdout,
+        "Nothing was changed.\n1 proposal is left to accept by id, because it takes a person to name a day or add to an album: \
+        kinfolio tidy trips\n"
+    );
+    assert_eq!(albums(&home), ["Florence, August 2019: 6"]);
+    home.json(["tidy", "trips", "--accept", "--name", "Party"]);
+    assert_eq!(albums(&home), ["Florence, August 2019: 6", "Party: 16"]);
+}
+
+/// Each album with its number of photos.
+fn albums(home: &Household) -> Vec<String> {
+    let listed = home.json(["albums"]);
+    let albums = listed["albums"].as_array().unwrap().iter();
+    albums
+        .map(|album| format!("{}: {}", album["name"].as_str().unwrap(), album["count"]))
+        .collect()
+}
+
+#[test]
+fn accepting_all_trips_leaves_an_album_as_it_is_until_its_proposal_is_named() {
+    let home = with_days(&[
+        (1, FLORENCE),
+        (2, FLORENCE),
+        (3, FLORENCE),
+        (20, NEW_YORK),
+        (21, NEW_YORK),
+    ]);
+    home.json([
+        "edit",
+        "taken:2019-08-01..2019-08-02",
+        "--add-album",
+        "Museums",
+    ]);
+    home.json(["tidy", "trips", "--accept"]);
+    home.json(["tidy", "trips", "--accept"]);
+    assert_eq!(albums(&home), ["Museums: 8", "New York, August 2019: 8"]);
+
+    let left = proposals(&home, "trips").remove(0);
+    assert_eq!(left["needs_own_answer"], true);
+    home.json(["tidy", "trips", left["id"].as_str().unwrap(), "--accept"]);
+    assert_eq!(albums(&home)[0], "Museums: 12");
+}
+
+#[test]
+fn a_trip_that_is_named_like_an_album_joins_it_only_after_a_question() {
+    let home = with_days(&[(1, FLORENCE), (2, FLORENCE)]);
+    home.json(["edit", "taken:2019-01", "--add-album", "Italy"]);
+    let asked = home.run(["tidy", "trips", "--accept", "--name", "italy"]);
+    assert!(
+        asked.stderr.contains("the album “Italy” exists already"),
+        "{asked:?}"
+    );
+    assert_eq!(albums(&home), ["Italy: 3"]);
+
+    home.json(["tidy", "trips", "--accept", "--name", "italy", "--yes"]);
+    assert_eq!(albums(&home), ["Italy: 11"]);
+}
+
+#[test]
+fn a_person_adds_a_photo_of_a_trips_days_but_no_hidden_one() {
+    let home = with_days(&[(1, FLORENCE), (2, FLORENCE)]);
+    let stayed = ["stayed", "secret"].map(|name| {
+        let time = "2019-08-01T13:00:00".to_owned();
+        (format!("{name}.jpg"), "Pixel 7", time, Some(HAMBURG))
+    });
+    import(&home, &stayed);
+    let [stayed, secret] =
+        ["stayed.jpg", "secret.jpg"].map(|name| record(&home, name)["id"].clone());
+    let node = home.serve_api("127.0.0.1:0");
+    let client = node.client();
+    let hiding = json!({ "ids": [secret], "change": { "hidden": true } });
+    let _ = client.send("POST", "/api/v1/edits", &hiding).is(200);
+
+    let id = proposals(&home, "trips")[0]["id"].clone();
+    let trip = client.get(&format!(
+        "/api/v1/tidy/trip?proposals={}",
+        id.as_str().unwrap()
+    ));
+    let photos = trip.is(200).json()["photos_of_days"].clone();
+    assert_eq!(photos.as_array().unwrap().len(), 9);
+    assert_eq!(
+        [&photos[2]["id"], &photos[2]["proposed"]],
+        [&stayed, &json!(false)]
+    );
+    assert!(
+        photos[2]["taken_at"]
+            .as_str()
+            .unwrap()
+            .starts_with("2019-08-01T13:00")
+    );
+
+    let accept = |also: &Value| {
+        let answer =
+            json!({ "card": "trips", "answer": "accept", "proposals": [id], "also": [also] });
+        client.send("POST", "/api/v1/tidy", &answer)
+    };
+    accept(&secret).is_problem(409, "proposals_changed");
+    assert_eq!(accept(&stayed).is(200).json()["photos"], 9);
+    assert_eq!(albums(&home), ["Florence, August 2019: 9"]);
+    home.json(["undo"]);
+    assert_eq!(albums(&home), [""; 0]);
 }

@@ -18,6 +18,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use kinfolio_catalog::{FileHash, ImportId, LabelKind, labels};
+use kinfolio_core::Core;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::projection::rebuilding::Progress;
 use kinfolio_core::tasks::jobs::{self, Jobs};
@@ -297,6 +298,16 @@ pub async fn start(ingest: &Ingest, request: Request) -> Result<Job> {
         cancel(ingest, id).await?;
     }
     Ok(begin(ingest, plan, false))
+}
+
+/// Counts the files among `added` that are no new photos, for the receipt of a browser's uploads. Returns
+/// [`Job::versions`], [`Job::parts`] and [`Job::other_files`]. Files that `core` does not show are not counted.
+///
+/// # Errors
+/// The catalogue cannot be read.
+pub async fn count_no_photos(core: &Core, added: Vec<FileHash>) -> Result<(u64, u64, u64)> {
+    core.read(move |view| run::count_no_photos(view, &added))
+        .await
 }
 
 /// How much room an import of these paths needs, and how many bytes are free on the library's disk.

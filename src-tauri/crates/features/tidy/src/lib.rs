@@ -69,7 +69,7 @@ use kinfolio_stores::PreviewSize;
 use parking_lot::Mutex;
 
 pub use clutter::is_clutter;
-pub use correction::Days;
+pub use correction::{CorrectedTrip, Days, TripPhoto};
 pub use folders::Folder;
 use hashing::{HashMap, HashSet};
 pub use pictures::Previews;
@@ -214,7 +214,11 @@ impl Tidy {
     ///
     /// # Errors
     /// The catalogue cannot be read.
-    pub async fn corrected(&self, parts: Vec<Proposal>, days: Days) -> Result<Option<Proposal>> {
+    pub async fn corrected(
+        &self,
+        parts: Vec<Proposal>,
+        days: Days,
+    ) -> Result<Option<CorrectedTrip>> {
         self.with_state(move |state| correction::corrected(&state.shots, &parts, days))
             .await
     }

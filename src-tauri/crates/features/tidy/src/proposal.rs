@@ -204,6 +204,12 @@ impl Proposal {
     pub fn can_be_accepted(&self) -> bool {
         !matches!(self.steps.first(), Some((_, Step::Ask)))
     }
+
+    /// Whether accepting its whole card passes it over. An album that exists is somebody's work, and only they know
+    /// whether the next day's outing belongs in "Zoo". A busy day has only its date for a name.
+    pub fn needs_own_answer(&self) -> bool {
+        matches!(self.reason, Reason::ExistingAlbum | Reason::BusyDay)
+    }
 }
 
 /// A hash of the ids of several proposals. The app sends it back with the answer to a whole card, which shows whether

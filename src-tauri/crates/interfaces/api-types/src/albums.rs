@@ -43,6 +43,11 @@ pub struct AlbumBody {
     pub search: Option<String>,
     /// Whether it has a link that has not expired.
     pub shared: bool,
+    /// If two devices have renamed it without knowing of each other: the name that does not count. It is there until
+    /// the album is renamed again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub replaced_name: Option<String>,
     /// With `periods=true`: the day, month or year of the earliest photo that was added to it and has a date.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
@@ -202,6 +207,7 @@ impl From<Listed> for AlbumBody {
             is_shared,
             album,
             cover,
+            replaced_name,
         }: Listed,
     ) -> Self {
         Self {
@@ -218,6 +224,7 @@ impl From<Listed> for AlbumBody {
             shared: is_shared,
             folder: album.folder,
             search: album.search,
+            replaced_name,
             first: None,
             last: None,
         }

@@ -229,6 +229,10 @@ pub struct EditsDone {
     /// Whether all of them had these values already. Undo passes over such an edit.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub unchanged: bool,
+    /// For an edit of only tags, albums and people: how many of `photos` were like that already. Absent if none was.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub already: Option<u64>,
     /// When the best of several photos is kept: the names of the files that did not go to the trash, because the kept
     /// photo has no such RAW file, video or original.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -249,6 +253,7 @@ impl From<Done> for EditsDone {
             height: done.height,
             photos: done.photos,
             unchanged: false,
+            already: None,
             stayed: Vec::new(),
             shown_copies: Vec::new(),
             did_you_mean: Vec::new(),

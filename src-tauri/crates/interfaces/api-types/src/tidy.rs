@@ -1,7 +1,7 @@
 //! The imported folders, and the proposals for sorting a library.
 
 use kinfolio_library::catalog::{FileHash, GuessSource, Precision, WallTime};
-use kinfolio_library::tidy::{self, Card, Folder, Proposal, Reason, Step, Verdict};
+use kinfolio_library::tidy::{self, Card, CorrectedTrip, Folder, Proposal, Reason, Step, Verdict};
 use serde::{Deserialize, Serialize};
 
 /// Defines an enum of the API with the same values as one of the library.
@@ -97,6 +97,9 @@ pub struct ProposalBody {
     pub title: String,
     /// `false` if only a person can tell the date. Set it with an edit, or dismiss the proposal.
     pub acceptable: bool,
+    /// Whether accepting the whole card passes it over: it adds to an album that exists, or its album needs a name.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_own_answer: bool,
     /// The number of its photos.
     pub count: u64,
     /// The earliest capture time afterwards, as exactly as it is known.
@@ -107,6 +110,21 @@ pub struct ProposalBody {
     pub shift_seconds: Option<i64>,
     /// Its first photos.
     pub photos: Vec<ProposedPhoto>,
+    /// Only from `/api/v1/tidy/trip`: its photos and all others of its days that its album lacks, the earliest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub photos_of_days: Vec<TripPhoto>,
+}
+
+/// A photo that can go into the album of a trip.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct TripPhoto {
+    /// The photo.
+    pub id: String,
+    /// Its capture time, as exactly as it is known.
+    pub taken_at: Option<String>,
+    /// `false` if it goes into the album only when an answer names it in `also`.
+    pub proposed: bool,
 }
 
 /// What would happen to one photo.
@@ -136,7 +154,7 @@ pub struct TidyBody {
     /// The answer.
     pub answer: TidyAnswer,
     /// The ids of proposals, or the card's `version`. Without it, whatever the card has now. Accepting a whole card
-    /// leaves out proposals with the reason `busy_day`, unless it has no others.
+    /// leaves out proposals with `needs_own_answer`.
     #[serde(default)]
     #[cfg_attr(feature = "openapi", schema(value_type = Option<Vec<String>>))]
     pub proposals: Option<Vec<ProposalId>>,
@@ -144,7 +162,12 @@ pub struct TidyBody {
     #[serde(default)]
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
     pub except: Vec<FileHash>,
-    /// With a single proposal for an album: the name for that, in place of its title.
+    /// With one trip: further photos for its album, from its `photos_of_days`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
+    pub also: Vec<FileHash>,
+    /// With a single proposal for an album: the name for that, in place of its title. If an album has this name, it
+    /// gets the photos.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,
     /// With several proposals of the card `trips`: they are one trip, and get one album.
@@ -232,11 +255,27 @@ impl ProposalBody {
             reason: proposal.reason.into(),
             title: proposal.title.clone(),
             acceptable: proposal.can_be_accepted(),
+            needs_own_answer: proposal.needs_own_answer(),
             count: proposal.steps.len() as u64,
             first: proposal.period.map(|(first, _)| first.known_part()),
             last: proposal.period.map(|(_, last)| last.known_part()),
             shift_seconds: proposal.shift_ms.map(|ms| ms / 1000),
             photos: photos.collect(),
+            photos_of_days: Vec::new(),
+        }
+    }
+}
+
+impl From<CorrectedTrip> for ProposalBody {
+    fn from(trip: CorrectedTrip) -> Self {
+        let photos = trip.photos.iter().map(|photo| TripPhoto {
+            id: photo.id.to_string(),
+            taken_at: photo.taken.map(WallTime::known_part),
+            proposed: photo.is_proposed,
+        });
+        Self {
+            photos_of_days: photos.collect(),
+            ..Self::new(&trip.proposal, usize::MAX)
         }
     }
 }
@@ -249,6 +288,7 @@ impl From<TidyBody> for tidy::Decision {
                 .proposals
                 .map(|ids| ids.iter().map(|id| u64::from_be_bytes(id.0)).collect()),
             except: body.except.into_iter().collect(),
+            also: body.also.into_iter().collect(),
             verdict: body.answer.into(),
             name: body.name,
             correction: correction(body.join, body.first_day, body.last_day),

@@ -35,6 +35,7 @@ const WRITES: [(Scope, &[&str]); 3] = [
             "names",
             "downloads",
             "photo-list",
+            "upload-counts",
             "purge/preview",
             "photos/{id}/video",
             "session/codes",

@@ -132,6 +132,7 @@ api! {
 
         POST "/api/v1/upload-plan" => upload_plan::plan_uploads,
         POST "/api/v1/upload-details" => upload_plan::upload_details,
+        POST "/api/v1/upload-counts" => upload_plan::upload_counts,
 
         GET "/api/v1/photos/{id}" => photos::record,
         PATCH "/api/v1/photos/{id}" => photos::change,

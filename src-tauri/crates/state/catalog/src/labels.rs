@@ -3,13 +3,14 @@
 //! They are updated with each changed photo, so the cost of renaming a label depends only on the photos that have it.
 //! The merge rules for labels are in another module.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Bound;
 
 use kinfolio_chain::Height;
 use kinfolio_edits::ids::FileHash;
 use kinfolio_edits::label::{LabelKind, LabelRename};
 use kinfolio_edits::merge::Stamp;
+use kinfolio_edits::payload::LibraryEdit;
 use kinfolio_edits::photo::LabelCount;
 
 use crate::row::{self, PhotoRow, RelabelRow};
@@ -176,6 +177,42 @@ impl Snapshot {
         relabelled(&self.transaction.open_table(tables::RELABELLED)?, at)
     }
 
+    /// The labels that two devices have renamed without knowing of each other, each with the name that was replaced.
+    /// For example, "Summer" becomes "Crete" on one PC and "Greece" on another, and the later edit counts: the result
+    /// is `Greece` with `Crete`. Another rename settles that.
+    pub fn replaced_names(
+        &self,
+        list: LabelKind,
+    ) -> Result<BTreeMap<String, String>, CatalogError> {
+        let mut replaced = BTreeMap::new();
+        let moves = moves_above(&self.transaction.open_table(tables::RELABELS)?, 0)?;
+        for (at, _, moved) in moves {
+            if moved.list != list || moved.to.as_ref() == Some(&moved.from) {
+                continue;
+            }
+            replaced.remove(&moved.from);
+            // The table has the rename as it was applied, and the payload as its author wrote it.
+            let written = self.payload(at)?;
+            if let Some(to) = moved.to
+                && let Some(Ok(LibraryEdit::LabelMoved(written))) =
+                    written.map(|payload| LibraryEdit::decode(&payload))
+                && written.from != moved.from
+            {
+                replaced.insert(to, moved.from);
+            }
+        }
+        Ok(replaced)
+    }
+
+    /// The files that have exactly this label, including hidden ones and the trash.
+    pub fn with_label(
+        &self,
+        list: LabelKind,
+        label: &str,
+    ) -> Result<BTreeSet<FileHash>, CatalogError> {
+        with_label(&self.transaction.open_table(tables::LABELLED)?, list, label)
+    }
+
     /// The renames and removals of labels that were not undone, in order.
     pub(super) fn renames(&self) -> Result<Vec<(Stamp, LabelRename)>, CatalogError> {
         let moves = moves_above(&self.transaction.open_table(tables::RELABELS)?, 0)?;
@@ -186,16 +223,23 @@ impl Snapshot {
     }
 }
 
+fn with_label(
+    table: &impl ReadableTable<(u8, Label, u64, Id), ()>,
+    list: LabelKind,
+    label: &str,
+) -> Result<BTreeSet<FileHash>, CatalogError> {
+    let number = list.number();
+    let rows = table.range((number, label, 0, &[0; 32])..=(number, label, u64::MAX, &[255; 32]))?;
+    rows.map(|row| Ok(FileHash(*row?.0.value().3))).collect()
+}
+
 fn labelled(
     table: &impl ReadableTable<(u8, Label, u64, Id), ()>,
     moved: &LabelRename,
 ) -> Result<BTreeSet<FileHash>, CatalogError> {
     let number = moved.list.number();
     let from = moved.from.as_str();
-    let mut photos = BTreeSet::new();
-    for row in table.range((number, from, 0, &[0; 32])..=(number, from, u64::MAX, &[255; 32]))? {
-        photos.insert(FileHash(*row?.0.value().3));
-    }
+    let mut photos = with_label(table, moved.list, from)?;
     if moved.list == LabelKind::Tags {
         // All nested tags start with the tag and a slash. The next character after the slash is `0`.
         let below = format!("{from}/");

@@ -9,6 +9,7 @@ use serde_json::Value;
 use super::files;
 use super::photos::Pile;
 use super::world::Point;
+use crate::tidy::proposals::accept_all;
 
 /// Accepting one card can fill another one again, but not for ever.
 const MOST_ANSWERS_TO_A_CARD: usize = 6;
@@ -57,7 +58,7 @@ pub fn tidy(pile: &Pile) -> Outcome {
         if card == "folders" || card == "trips" {
             trips.get_or_insert_with(|| proposals(&home, "trips"));
         }
-        home.json(["tidy", &card, "--accept"]);
+        accept_all(&home, &card);
         answered.push(card);
     }
     outcome.trips = trips.unwrap_or_default();

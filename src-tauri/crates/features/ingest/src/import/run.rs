@@ -139,7 +139,7 @@ pub(super) fn event(job: &Job) -> Job {
 }
 
 /// Counts the added files that are no new photos. Returns [`Job::versions`], [`Job::parts`] and [`Job::other_files`].
-fn count_no_photos(view: &View, added: &[FileHash]) -> Result<(u64, u64, u64)> {
+pub(super) fn count_no_photos(view: &View, added: &[FileHash]) -> Result<(u64, u64, u64)> {
     let mut versions = 0;
     let mut parts = 0;
     let mut others = 0;

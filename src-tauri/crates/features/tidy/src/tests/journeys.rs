@@ -113,7 +113,8 @@ fn a_corrected_trip_has_the_photos_of_its_cameras_on_its_days() {
             first: first.parse().ok(),
             last: last.parse().ok(),
         };
-        corrected(&shots, parts, days).map(|trip| format!("{}: {}", trip.title, trip.steps.len()))
+        let trip = corrected(&shots, parts, days)?.proposal;
+        Some(format!("{}: {}", trip.title, trip.steps.len()))
     };
     assert_eq!(with(&trips, "", "").unwrap(), "Chania, January 2019: 21");
     assert_eq!(
@@ -192,4 +193,21 @@ fn a_second_phone_carries_the_first_and_last_days_unless_it_is_in_daily_use() {
     assert_eq!(with("2019-09-01", 30, Vec::new()), [21 + 21]);
     let back = series("2019-09-20", 1, 0, BERLIN);
     assert_eq!(with("2019-09-12", 10, back), [21 + 24]);
+}
+
+#[test]
+fn a_trip_offers_the_photos_of_its_days_that_it_does_not_propose() {
+    let away = days("Phone", "2019-01-10", 2, |_| Some(CHANIA));
+    let mut stayed = days("Other phone", "2019-01-09", 4, |_| Some(BERLIN));
+    stayed[3].is_archived = true;
+    let mut shots = [at_home(), away, stayed].concat();
+    shots.sort_by_key(Shot::sort_key);
+    let trip = corrected(&shots, &on(Card::Trips, &shots), Days::default()).unwrap();
+    let (proposed, others): (Vec<&TripPhoto>, Vec<_>) =
+        trip.photos.iter().partition(|photo| photo.is_proposed);
+    assert_eq!((proposed.len(), others.len()), (6, 5));
+    assert!(
+        trip.photos
+            .is_sorted_by_key(|photo| photo.taken.unwrap().wall_ms)
+    );
 }

@@ -1,13 +1,16 @@
 //! `kinfolio tidy`: lists proposals for sorting the library, and accepts or dismisses them.
 
 use clap::Args;
+use kinfolio_api_types::albums::Albums;
 use kinfolio_api_types::tidy::{
     CardName, ProposalBody, ProposalId, ProposalReason, TidyAnswer, TidyBody, TidyCards, TripDay,
 };
+use kinfolio_library::catalog::LabelKind;
+use kinfolio_library::labels::is_same_name;
 
 use crate::api::Api;
 use crate::failure::Result;
-use crate::output::{Output, bytes, counted, grouped, push_line, safe};
+use crate::output::{Output, bytes, counted, grouped, print_error, push_line, safe};
 
 #[derive(Debug, Args)]
 #[expect(
@@ -43,8 +46,8 @@ pub(crate) struct TidyArgs {
     /// Let the trip end on this day
     #[arg(long, value_name = "DAY", requires = "accept", value_parser = day_named)]
     last_day: Option<TripDay>,
-    /// Accepted like that of other commands, although nothing is asked
-    #[arg(long, hide = true, requires = "answer")]
+    /// Do not ask before --name adds to an album that exists; a script needs this
+    #[arg(long, requires = "answer")]
     yes: bool,
 }
 
@@ -77,11 +80,15 @@ pub(crate) async fn run(api: &Api, args: &TidyArgs, output: &Output) -> Result<(
         (_, true) => (TidyAnswer::Trash, "Accepted"),
         _ => (TidyAnswer::Accept, "Accepted"),
     };
+    if let Some(name) = args.name.as_ref().filter(|_| !args.yes) {
+        ask_if_album_exists(api, name, output).await?;
+    }
     let body = TidyBody {
         card,
         answer,
         proposals: Some(args.proposals.clone()).filter(|ids| !ids.is_empty()),
         except: Vec::new(),
+        also: Vec::new(),
         name: args.name.clone(),
         join: args.join,
         first_day: args.first_day,
@@ -89,6 +96,15 @@ pub(crate) async fn run(api: &Api, args: &TidyArgs, output: &Output) -> Result<(
     };
     let done: kinfolio_api_types::change::EditsDone =
         api.with_progress(api.post("/api/v1/tidy", &body)).await?;
+    let makes_albums = matches!(card, CardName::Folders | CardName::Trips);
+    let left: u64 = if makes_albums && args.accept && args.proposals.is_empty() {
+        // The answer is written, so the command has succeeded even if this request fails.
+        let path = format!("/api/v1/tidy?card={}&limit=0", name_of(card));
+        let left = api.get::<TidyCards>(&path).await;
+        left.map_or(0, |left| left.cards.iter().map(|card| card.total).sum())
+    } else {
+        0
+    };
     output.print(&done, |done| {
         let mut text = match done.photos {
             0 => "Nothing was changed.\n".to_owned(),
@@ -104,8 +120,32 @@ pub(crate) async fn run(api: &Api, args: &TidyArgs, output: &Output) -> Result<(
                 safe(name)
             );
         }
+        if left > 0 {
+            push_line!(
+                text,
+                "{} left to accept by id, because it takes a person to name a day or add to an album: kinfolio tidy {}",
+                counted(left, "proposal is", "proposals are"),
+                name_of(card)
+            );
+        }
         text
     })
+}
+
+/// Asks before photos go into an album that has this name already. The library itself refuses an invalid name.
+async fn ask_if_album_exists(api: &Api, name: &str, output: &Output) -> Result<()> {
+    let Ok(name) = LabelKind::Albums.label(name) else {
+        return Ok(());
+    };
+    let Albums { albums } = api.get("/api/v1/albums").await?;
+    let Some(album) = albums.iter().find(|album| is_same_name(&album.name, &name)) else {
+        return Ok(());
+    };
+    print_error(&format!(
+        "kinfolio: the album “{}” exists already, so this adds the photos to it",
+        safe(&album.name)
+    ));
+    output.confirm("Continue?", false).await
 }
 
 fn describe(found: &TidyCards) -> String {

@@ -130,6 +130,7 @@ fn body(schema: &str) -> Option<Value> {
         "SavedSearch" => json!({ "name": "Holidays", "query": "tag:Beach rating:>3" }),
         "SessionBody" => json!({ "password": "four words are enough" }),
         "UploadPaths" => json!({ "paths": ["2019/IMG_0001.JPG", "2019/IMG_0001.JPG.xmp"] }),
+        "UploadedIds" => json!({ "ids": [PHOTO] }),
         "UploadForm" => json!({ "file": "the bytes of a file" }),
         "NewToken" => json!({ "name": "Photo frame", "scope": "read", "expires": "90d" }),
         "HiddenKey" => json!({ "key": PHOTO }),

@@ -37,6 +37,7 @@ pub(crate) async fn apply(
     if change.hidden == Some(true) {
         copies = alike::copies::of(&library, selection.clone()).await?;
     }
+    let already = edit::already_so(&library, selection.clone(), change.clone()).await?;
     let done = edit::apply(&library, selection, change, share.into()).await?;
     let shown = move |view: &View| Ok(view.clone().without_hidden().shown_among(copies)?);
     let shown_copies = library.core().read(shown).await?;
@@ -44,6 +45,7 @@ pub(crate) async fn apply(
         done.photos > 0 && kinfolio_library::undo::latest_changed_nothing(library.core()).await?;
     Ok(Json(EditsDone {
         unchanged,
+        already: (already > 0).then_some(already),
         shown_copies,
         ..answer(&library, done, body.query).await?
     }))

@@ -86,7 +86,8 @@ pub(crate) struct TripParams {
 
 /// Shows a proposed trip with other days, or joined with others
 ///
-/// It has all photos that an answer with the same values would put into the album. This changes nothing.
+/// It has all photos that an answer with the same values would put into the album, and lists the other photos of its
+/// days. This changes nothing.
 #[cfg_attr(feature = "openapi", utoipa::path(
     get,
     path = "/api/v1/tidy/trip",
@@ -114,7 +115,7 @@ pub(crate) async fn corrected_trip(
     )?;
     let correction = correction(true, params.first_day, params.last_day);
     let trip = tidy::corrected(&library, parts, correction).await?;
-    Ok(Json(ProposalBody::new(&trip, usize::MAX)))
+    Ok(Json(trip.into()))
 }
 
 /// Accepts or dismisses proposals

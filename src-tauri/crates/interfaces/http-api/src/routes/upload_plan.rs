@@ -1,4 +1,4 @@
-//! Which files of a folder a client uploads, and with which sidecars.
+//! Which files of a folder a client uploads, and with which sidecars, and what its receipt says about them.
 
 use std::pin::pin;
 
@@ -9,8 +9,9 @@ use futures_util::TryStreamExt;
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::said::SaidBody;
 use kinfolio_common::limits::JSON_BYTES_MAX;
+use kinfolio_library::catalog::FileHash;
 use kinfolio_library::upload::dropped::{DroppedDetails, DroppedLists};
-use kinfolio_library::{Library, upload};
+use kinfolio_library::{Library, import, upload};
 use serde::{Deserialize, Serialize};
 
 use super::files::form::{self, FormFiles};
@@ -168,4 +169,48 @@ fn not_understood() -> Problem {
     let detail = "the form is not understood: send the body of the plan as its first file, and then each list with its \
         position as its name";
     Problem::bad_request("bad_body", detail)
+}
+
+/// The files that a client has uploaded.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+#[serde(deny_unknown_fields)]
+pub(crate) struct UploadedIds {
+    /// The ids of those that were new.
+    #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
+    ids: Vec<FileHash>,
+}
+
+/// How many uploaded files are no new photos, as in the receipt of an import.
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub(crate) struct UploadCounts {
+    /// Changed files of photos that the library had.
+    versions: u64,
+    /// Files that belong to another photo, such as the video of a Live Photo.
+    parts: u64,
+    /// Files that are neither photos nor videos.
+    other_files: u64,
+}
+
+/// Counts the uploaded files that are no new photos
+///
+/// Ask after the last upload, because a video becomes a part of its Live Photo only once both are there. Changes
+/// nothing.
+#[cfg_attr(feature = "openapi", utoipa::path(
+    post,
+    path = "/api/v1/upload-counts",
+    tag = "import",
+    responses((status = 200, body = UploadCounts))
+))]
+pub(crate) async fn upload_counts(
+    State(library): State<Library>,
+    Json(body): Json<UploadedIds>,
+) -> Result<axum::Json<UploadCounts>, Problem> {
+    let (versions, parts, other_files) = import::count_no_photos(library.core(), body.ids).await?;
+    Ok(axum::Json(UploadCounts {
+        versions,
+        parts,
+        other_files,
+    }))
 }
