@@ -63,7 +63,7 @@
       <span>{t('export.embed')}<small>{t('export.embed.hint')}</small></span>
     </label>
   {/if}
-  <label class="choice" class:many={!desktop}>
+  <label class="choice">
     <input type="checkbox" data-testid="export-originals" bind:checked={originals} />
     <span>{t('export.originals')}<small>{t('export.originals.hint')}</small></span>
   </label>
@@ -85,7 +85,7 @@
     overflow-wrap: anywhere;
   }
 
-  .many {
+  form > .choice {
     margin-block: var(--space-3);
   }
 
