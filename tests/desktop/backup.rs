@@ -87,18 +87,13 @@ fn settings_changed_in_the_app_apply_on_the_other_device() -> Result<(), Failure
     let key = first.run(["recovery-key"]).succeeded().stdout;
     assert_eq!(page.attribute(&shown, "data-key")?, key.trim());
     page.click(&page.wait("[data-testid=key-save]")?)?;
-    let chooser = "Save the recovery key";
-    desktop.wait_for_window(chooser, harness::library::TIMEOUT)?;
-    desktop.press(chooser, "Return")?;
+    desktop.accept_dialog("Save the recovery key")?;
     let saved = page.wait("[data-testid=key-saved]")?;
     page.picture("settings-7-key-saved")?;
     let said = page.text(&saved)?;
     let from = said.find('/').expect("a path");
     let end = said.find(".txt").expect("a file of text") + ".txt".len();
-    let file = Path::new(&said[from..end]);
-    let read = std::fs::read_to_string(file)?;
-    std::fs::remove_file(file)?;
-    assert_eq!(read, key);
+    assert_eq!(std::fs::read_to_string(&said[from..end])?, key);
     Ok(())
 }
 

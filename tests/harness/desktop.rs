@@ -86,6 +86,8 @@ impl Desktop {
         let port = free_port();
         let native_port = free_port();
         let mut command = self.display.command("tauri-driver");
+        // A desktop starts its apps in the home folder, and the dialog for saving a file proposes that folder.
+        command.current_dir(self.home.path());
         // It would print a backtrace for each request that comes before WebKit's driver listens.
         command.env("RUST_LIB_BACKTRACE", "0");
         command.envs(variables.iter().map(|(name, value)| (name, value)));
@@ -176,7 +178,15 @@ impl Desktop {
     /// # Errors
     /// The window is not there, or does not go.
     pub fn close_window(&self, title: &str) -> Result<(), Failure> {
-        pointer::close_window(&self.display, title)
+        pointer::close_with(&self.display, title, "alt+F4")
+    }
+
+    /// Accepts what the system's dialog `title` proposes, as soon as that dialog is open.
+    ///
+    /// # Errors
+    /// It does not open, or does not close.
+    pub fn accept_dialog(&self, title: &str) -> Result<(), Failure> {
+        pointer::close_with(&self.display, title, "Return")
     }
 
     /// Presses a key in the window `title`.

@@ -1,9 +1,8 @@
 //! Where a person sits before the UI: at the desktop's window, or at Chromium against `kinfolio
 //! serve`. A journey that is the same at both is written once.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::time::Duration;
 
 use serde_json::json;
 use tempfile::TempDir;
@@ -91,11 +90,8 @@ impl UiSession {
     ///
     /// # Errors
     /// The drag fails, or this is a browser.
-    pub fn drop_files(&self, files: &[std::path::PathBuf]) -> Result<(), Failure> {
-        let Running::Window { desktop, .. } = &self.running else {
-            return Err(std::io::Error::other("only the window takes paths").into());
-        };
-        desktop.drop_files(files, "(.+ – )?Kinfolio")
+    pub fn drop_files(&self, files: &[PathBuf]) -> Result<(), Failure> {
+        self.desktop()?.drop_files(files, "(.+ – )?Kinfolio")
     }
 
     /// Clicks a button that opens the system's dialog with this title, and chooses a folder without subfolders there.
@@ -103,23 +99,35 @@ impl UiSession {
     /// # Errors
     /// The dialog does not open, or this is a browser.
     pub fn choose_folder(&self, button: &str, title: &str, folder: &Path) -> Result<(), Failure> {
-        let Running::Window { desktop, .. } = &self.running else {
-            return Err(std::io::Error::other("only the window has this dialog").into());
-        };
+        let desktop = self.desktop()?;
         // The dialog opens in the folder that the page remembers.
         self.page.eval(&format!(
             "localStorage.setItem('kinfolio.chosen', {})",
             json!(folder)
         ))?;
         self.page.click(&self.page.wait(button)?)?;
-        desktop.wait_for_window(title, TIMEOUT)?;
-        // It ignores the key until it has listed the folder.
-        self.page.until("the dialog closes", || {
-            let _ = desktop.press(title, "Return");
-            Ok(desktop
-                .wait_for_no_window(title, Duration::from_secs(2))
-                .ok())
-        })
+        desktop.accept_dialog(title)
+    }
+
+    /// Clicks a button that opens the system's dialog with this title, and saves there under the proposed `name`.
+    /// Returns the path to which the app then writes. The file is gone with this session.
+    ///
+    /// # Errors
+    /// The dialog does not open, or this is a browser.
+    pub fn save_file(&self, button: &str, title: &str, name: &str) -> Result<PathBuf, Failure> {
+        let desktop = self.desktop()?;
+        self.page.click(&self.page.wait(button)?)?;
+        desktop.accept_dialog(title)?;
+        Ok(desktop.folder(name))
+    }
+
+    fn desktop(&self) -> Result<&Desktop, Failure> {
+        match &self.running {
+            Running::Window { desktop, .. } => Ok(desktop),
+            Running::Browser { .. } => {
+                Err(std::io::Error::other("a browser has no desktop").into())
+            }
+        }
     }
 
     /// Sits down before a device that has no library yet: its window shows the doors.
@@ -415,7 +423,7 @@ pub fn trust(profile: &Path, certificate: &Path) -> Result<(), Failure> {
     run(add.arg("-d").arg(format!("sql:{}", store.display()))).map(drop)
 }
 
-fn headless_shell() -> Option<std::path::PathBuf> {
+fn headless_shell() -> Option<PathBuf> {
     std::env::split_paths(&std::env::var_os("PATH")?)
         .map(|folder| folder.join("chromium-headless-shell"))
         .find(|program| program.exists())

@@ -1,13 +1,15 @@
 //! "Can I delete this folder?", and the files that an import leaves out.
 
 use harness::desktop::Failure;
+use harness::drives::Drive;
 use harness::library::{Household, ran};
 use harness::pictures::{put, small};
 use harness::prng::Prng;
 use harness::session::{Kind, Preferences, UiSession};
 
+use crate::folders::contents;
 use crate::looks::{faults, look_at_all_sizes};
-use crate::steps::{click, named, open_page, until_gone, until_said};
+use crate::steps::{click, named, open_page, until_found, until_gone, until_said};
 
 fn home_with_card() -> (Household, std::path::PathBuf) {
     let home = Household::found();
@@ -71,6 +73,72 @@ fn a_dropped_card_is_checked_imported_and_checked_from_its_receipt() -> Result<(
     page.eval("const list = document.querySelector('[data-testid=watched-left-out]'); list.open = true; list.scrollIntoView({ block: 'center' })")?;
     until_said(page, "watched-left-out-item", "Invoice.pdf")?;
     session.picture("watched-left-out")
+}
+
+#[test]
+fn a_memory_card_may_be_cleared_only_when_the_backup_has_its_last_photo() -> Result<(), Failure> {
+    let pc = Household::found().with_drives();
+    let mounts = [(
+        "KINFOLIO_MOUNTS".to_owned(),
+        pc.drives().display().to_string(),
+    )];
+    let session = UiSession::at_a_window_with(pc, Preferences::default(), &mounts)?;
+    let (page, pc) = (&session.page, &session.household);
+    let take_photo = |card: &Drive, number: u64| {
+        let file = card
+            .root()
+            .join(format!("DCIM/100CANON/IMG_000{number}.PNG"));
+        put(&file, &small(&mut Prng::new(number)));
+    };
+    let mut card = Drive::blank();
+    take_photo(&card, 1);
+    take_photo(&card, 2);
+    card.plug(pc, 'F');
+    until_said(page, "notices", "is plugged in")?;
+    session.picture("card-plugged-in")?;
+    click(page, "notice-action")?;
+    page.wait("[data-testid=import-receipt][data-added='2']")?;
+    click(page, "import-check")?;
+    until_said(page, "check-verdict", "Not yet. Keep these files.")?;
+    until_said(page, "check-one_copy", "2 files have only one copy")?;
+    page.click(&page.wait("[data-testid=check] .icon-button")?)?;
+    click(page, "import-close")?;
+
+    // Both photos get into a backup, and then the camera takes another one.
+    let mut backup = Drive::blank();
+    let mut set_up = pc.command(["household", "--encrypt-bucket", "yes", "--bucket"]);
+    ran(set_up.arg(backup.plug(pc, 'E'))).succeeded();
+    until_found(&session, "is:safe", 2)?;
+    take_photo(&card, 3);
+    let before = contents(&card.root())?;
+    click(page, "import-button")?;
+    click(page, "menu-check")?;
+    let photos = card.root().join("DCIM/100CANON");
+    session.choose_folder(&named("check-choose"), "Can I delete this\\?", &photos)?;
+    until_said(page, "check-verdict", "Not yet. Keep these files.")?;
+    until_said(page, "check-not_in_library-item", "IMG_0003.PNG")?;
+    until_said(page, "check-safe", "2 files are safe")?;
+    session.picture("card-not-yet")?;
+    assert_eq!(
+        pc.json(["search", ""])["total"],
+        2,
+        "a check imports nothing"
+    );
+
+    click(page, "check-import")?;
+    page.wait("[data-testid=import-receipt][data-added='1']")?;
+    until_found(&session, "is:safe", 3)?;
+    click(page, "import-check")?;
+    until_said(
+        page,
+        "check-verdict",
+        "Yes. All photos and videos are safe.",
+    )?;
+    session.picture("card-yes")?;
+    assert_eq!(contents(&card.root())?, before);
+    drop(card);
+    assert_eq!(pc.json(["verify", "--deep"])["originals"], 3);
+    Ok(())
 }
 
 #[test]

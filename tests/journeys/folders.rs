@@ -100,7 +100,7 @@ fn add_photo(page: &Page, folder: &Path, count: u32) -> Result<(), Failure> {
 }
 
 /// The number of originals that a library has copies of.
-fn copies(pc: &Household) -> usize {
+pub(crate) fn copies(pc: &Household) -> usize {
     let entries = walkdir::WalkDir::new(pc.root().join("blobs")).into_iter();
     entries
         .flatten()

@@ -6,6 +6,7 @@ use harness::desktop::Failure;
 use harness::disk::other_disk;
 use harness::session::{Preferences, UiSession};
 
+use crate::folders::{contents, copies};
 use crate::looks::faults;
 use crate::steps::{click, named, open_fold, open_page, until_drawn, until_gone, until_said};
 
@@ -32,6 +33,7 @@ fn photos_stay_in_their_folder_while_the_library_changes_its_disk() -> Result<()
         let picture = harness::pictures::small(&mut harness::prng::Prng::new(seed));
         fs::write(photos.join(format!("2019080{seed}_120000.png")), picture)?;
     }
+    let before = contents(&photos)?;
     session.choose_folder(
         &named("menu-in-place"),
         "Choose a folder of photos",
@@ -63,6 +65,8 @@ fn photos_stay_in_their_folder_while_the_library_changes_its_disk() -> Result<()
     page.wait(&named("disk-move"))?;
     assert!(home.root().join("library.toml").exists());
     assert_eq!(home.json(["verify", "--deep"])["originals"], 6);
+    assert_eq!(copies(home), 0);
+    assert_eq!(contents(&photos)?, before);
     open_page(page, "photos")?;
     until_drawn(page)
 }

@@ -14,6 +14,7 @@ mod cloud_link;
 mod describing;
 mod editing;
 mod everyday;
+mod exporting;
 mod family_phone;
 mod first_day;
 mod first_screen;

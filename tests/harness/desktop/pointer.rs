@@ -126,18 +126,19 @@ fn hold_and_move(
     Ok(())
 }
 
-pub(super) fn close_window(display: &Display, title: &str) -> Result<(), Failure> {
-    press(display, title, "alt+F4")?;
+pub(super) fn close_with(display: &Display, title: &str, key: &str) -> Result<(), Failure> {
+    press(display, title, key)?;
     let mut pressed = Instant::now();
     let end = format!("the end of the window {title:?}");
     wait_for(&end, TIMEOUT, || {
         let Some(window) = windows(display, title)?.pop() else {
             return Ok(Some(()));
         };
-        // The window manager drops a key that comes while it moves the focus: a person presses again.
-        if pressed.elapsed() > PRESS_AGAIN {
-            xdotool(display, &["windowactivate", &window])?;
-            xdotool(display, &["key", "--clearmodifiers", "alt+F4"])?;
+        // The window manager drops a key that comes while it moves the focus, and a dialog for files ignores it until
+        // it has listed its folder. A person presses again. Activating fails if the window has just closed.
+        if pressed.elapsed() > PRESS_AGAIN && xdotool(display, &["windowactivate", &window]).is_ok()
+        {
+            xdotool(display, &["key", "--clearmodifiers", key])?;
             pressed = Instant::now();
         }
         Ok(None)
