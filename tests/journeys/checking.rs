@@ -93,22 +93,25 @@ fn a_memory_card_may_be_cleared_only_when_the_backup_has_its_last_photo() -> Res
     let mut card = Drive::blank();
     take_photo(&card, 1);
     take_photo(&card, 2);
+    // Sony's cameras keep their videos here.
+    let beside = card.root().join("PRIVATE/M4ROOT/CLIP/C0001.PNG");
+    put(&beside, &small(&mut Prng::new(9)));
     card.plug(pc, 'F');
     until_said(page, "notices", "is plugged in")?;
     session.picture("card-plugged-in")?;
     click(page, "notice-action")?;
-    page.wait("[data-testid=import-receipt][data-added='2']")?;
+    page.wait("[data-testid=import-receipt][data-added='3']")?;
     click(page, "import-check")?;
     until_said(page, "check-verdict", "Not yet. Keep these files.")?;
-    until_said(page, "check-one_copy", "2 files have only one copy")?;
+    until_said(page, "check-one_copy", "3 files have only one copy")?;
     page.click(&page.wait("[data-testid=check] .icon-button")?)?;
     click(page, "import-close")?;
 
-    // Both photos get into a backup, and then the camera takes another one.
+    // All three get into a backup, and then the camera takes another one.
     let mut backup = Drive::blank();
     let mut set_up = pc.command(["household", "--encrypt-bucket", "yes", "--bucket"]);
     ran(set_up.arg(backup.plug(pc, 'E'))).succeeded();
-    until_found(&session, "is:safe", 2)?;
+    until_found(&session, "is:safe", 3)?;
     take_photo(&card, 3);
     let before = contents(&card.root())?;
     click(page, "import-button")?;
@@ -121,13 +124,13 @@ fn a_memory_card_may_be_cleared_only_when_the_backup_has_its_last_photo() -> Res
     session.picture("card-not-yet")?;
     assert_eq!(
         pc.json(["search", ""])["total"],
-        2,
+        3,
         "a check imports nothing"
     );
 
     click(page, "check-import")?;
     page.wait("[data-testid=import-receipt][data-added='1']")?;
-    until_found(&session, "is:safe", 3)?;
+    until_found(&session, "is:safe", 4)?;
     click(page, "import-check")?;
     until_said(
         page,
@@ -137,7 +140,7 @@ fn a_memory_card_may_be_cleared_only_when_the_backup_has_its_last_photo() -> Res
     session.picture("card-yes")?;
     assert_eq!(contents(&card.root())?, before);
     drop(card);
-    assert_eq!(pc.json(["verify", "--deep"])["originals"], 3);
+    assert_eq!(pc.json(["verify", "--deep"])["originals"], 4);
     Ok(())
 }
 

@@ -11,7 +11,9 @@ export function offerCards(connection: Connection, notices: Notices, imports: Im
   const offers = new Map<string, () => void>();
   async function look() {
     if (document.hidden || connection.phase !== 'ready') return;
-    const cards = await connection.backend.arrivals.cards().catch(() => [...offers.keys()]);
+    const videos = await connection.backend.arrivals.cards().catch(() => null);
+    if (!videos) return;
+    const cards = Object.keys(videos);
     for (const [card, withdraw] of offers) {
       if (cards.includes(card)) continue;
       withdraw();
@@ -19,7 +21,7 @@ export function offerCards(connection: Connection, notices: Notices, imports: Im
     }
     for (const card of cards.filter((card) => !offers.has(card))) {
       const name = texts.isolated(card.split(/[\\/]/).at(-2) ?? card);
-      const run = () => void imports.startPaths([card]);
+      const run = () => void imports.startPaths([card, ...(videos[card] ?? [])]);
       offers.set(card, notices.ask(t('card.found', { name }), { label: t('card.import'), run }));
     }
   }

@@ -14,8 +14,8 @@ export const arrivals = {
   deletedFiles: async () => (await data(api.GET('/api/v1/deleted-files'))).ids,
   answerDeletedFiles: (ids: string[], trash: boolean) =>
     data(api.POST('/api/v1/deleted-files', { body: { ids, trash } })),
-  /** The `DCIM` folders of the cards that are plugged in. */
-  cards: async () => (await data(api.GET('/api/v1/cards'))).cards,
+  /** The `DCIM` folder of each card that is plugged in, with the folders of its videos. */
+  cards: async () => (await data(api.GET('/api/v1/cards'))).video_folders,
 
   /** The phones, links and devices from which photos have come. */
   senders: async () => (await data(api.GET('/api/v1/senders'))).senders,

@@ -380,7 +380,7 @@ function settingsRequests({ outage }: Script) {
       unwatch: unscripted,
       deletedFiles: [],
       answerDeletedFiles: { ids: [] },
-      cards: [],
+      cards: {},
       senders: [],
       recent: (options) => ({ batches: [], query: '', page: sample.aPage([], options) }),
       phones: { allowed: false, addresses: [], phones: [] },

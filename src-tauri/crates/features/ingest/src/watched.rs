@@ -451,3 +451,15 @@ pub fn cards() -> Vec<PathBuf> {
         mounts.into_iter().map(|mount| mount.join("DCIM")).collect();
     cards.into_iter().filter(|folder| folder.is_dir()).collect()
 }
+
+/// The folders of a card in which cameras keep their videos, outside `DCIM`. An import without them would end with
+/// "all photos and videos are safe", and the card would be formatted with its videos. It blocks.
+pub fn video_folders(dcim: &Path) -> Vec<PathBuf> {
+    const NAMES: [&str; 6] = [
+        "AVCHD", "M4ROOT", "XDROOT", "MP_ROOT", "SD_VIDEO", "PANA_GRP",
+    ];
+    let card = dcim.parent().unwrap_or(dcim);
+    let folders = [card.to_owned(), card.join("PRIVATE")].into_iter();
+    let folders = folders.flat_map(|parent| NAMES.map(|name| parent.join(name)));
+    folders.filter(|folder| folder.is_dir()).collect()
+}

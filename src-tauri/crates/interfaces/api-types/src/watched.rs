@@ -1,5 +1,7 @@
 //! Watched folders, files that were deleted from folders in place, and cards that are plugged in.
 
+use std::collections::BTreeMap;
+
 use kinfolio_library::watched::{Folder, Status};
 use serde::{Deserialize, Serialize};
 
@@ -100,6 +102,8 @@ pub struct DeletedFilesAnswer {
 pub struct Cards {
     /// The paths of their `DCIM` folders.
     pub cards: Vec<String>,
+    /// For each of these paths, the folders beside it in which the camera keeps videos. Import them too.
+    pub video_folders: BTreeMap<String, Vec<String>>,
 }
 
 impl From<(Folder, Option<Status>)> for WatchedFolder {

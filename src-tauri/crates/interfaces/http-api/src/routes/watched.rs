@@ -115,16 +115,26 @@ pub(crate) async fn cards(
 ) -> Result<Json<Cards>, Problem> {
     caller.expect_local(ONLY_HERE)?;
     let folders = watched::list(library.ingest())?;
-    let mut cards = tokio::task::spawn_blocking(watched::cards)
-        .await
-        .unwrap_or_default();
-    cards.retain(|card| {
+    let look = || {
+        let cards = watched::cards().into_iter();
+        Vec::from_iter(cards.map(|card| (watched::video_folders(&card), card)))
+    };
+    let mut cards = tokio::task::spawn_blocking(look).await.unwrap_or_default();
+    cards.retain(|(_, card)| {
         !folders
             .iter()
             .any(|(folder, _)| card.starts_with(&folder.path) || folder.path.starts_with(card))
     });
+    let texts = cards.iter().map(|(videos, card)| {
+        let videos = videos.iter().map(|folder| path_text::write(folder));
+        (path_text::write(card), videos.collect())
+    });
     Ok(Json(Cards {
-        cards: cards.iter().map(|card| path_text::write(card)).collect(),
+        cards: cards
+            .iter()
+            .map(|(_, card)| path_text::write(card))
+            .collect(),
+        video_folders: texts.collect(),
     }))
 }
 
