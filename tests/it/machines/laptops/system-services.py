@@ -1,10 +1,13 @@
 """Stands in for systemd-logind and NetworkManager on a private system bus. The network is metered.
 
 As org.freedesktop.login1(5) describes, `Inhibit` returns a file descriptor, and the lock lasts until all its copies
-are closed. Prints `ready`, and then a line whenever a lock is taken or released.
+are closed. Prints `ready`, and then a line whenever a lock is taken, refused or released.
+
+An argument names the D-Bus error with which the mode `block-weak` is refused. Before systemd 257 that is `InvalidArgs`.
 """
 
 import os
+import sys
 
 import gi
 
@@ -39,6 +42,10 @@ def inhibit(
     call: Gio.DBusMethodInvocation,
 ) -> None:
     what, who, _why, mode = given.unpack()
+    if mode == "block-weak" and sys.argv[1:]:
+        print("refused", what, who, mode, flush=True)
+        call.return_dbus_error(f"org.freedesktop.DBus.Error.{sys.argv[1]}", "Refused")
+        return
     watched, handed_over = os.pipe()
 
     def released(*_: object) -> bool:

@@ -42,7 +42,27 @@ impl Drop for Service {
 }
 
 #[test]
-fn logind_sees_the_lock_come_and_go_and_network_manager_is_asked_about_the_cost() {
+fn the_lock_on_sleep_is_weak_so_that_the_lid_works() {
+    expect_locks(None, &["taken sleep Kinfolio block-weak"]);
+}
+
+#[test]
+fn a_logind_that_knows_no_weak_locks_is_asked_for_its_usual_one() {
+    let asked = [
+        "refused sleep Kinfolio block-weak",
+        "taken sleep Kinfolio block",
+    ];
+    expect_locks(Some("InvalidArgs"), &asked);
+}
+
+#[test]
+fn a_logind_that_denies_the_weak_lock_is_not_asked_for_a_stronger_one() {
+    expect_locks(Some("AccessDenied"), &["refused sleep Kinfolio block-weak"]);
+}
+
+/// Expects that logind prints `on_sleep` after the lock on idleness, that all locks end with the transfer, and that
+/// NetworkManager is asked about the cost. logind answers the mode `block-weak` with the error `refusal`.
+fn expect_locks(refusal: Option<&str>, on_sleep: &[&str]) {
     let home = Household::found();
     let socket = format!("--address=unix:path={}", home.folder("bus").display());
     let bus = Service::start(Command::new("dbus-daemon").args([
@@ -57,6 +77,7 @@ fn logind_sees_the_lock_come_and_go_and_network_manager_is_asked_about_the_cost(
     let services = Service::start(
         Command::new("/usr/bin/python3")
             .arg(script)
+            .args(refusal)
             .env(BUS, &address),
     );
     assert_eq!(services.line(), "ready");
@@ -79,17 +100,15 @@ fn logind_sees_the_lock_come_and_go_and_network_manager_is_asked_about_the_cost(
     let _laptop_node = laptop.serve();
 
     begin_slow_transfer(&home);
-    let two_lines = || BTreeSet::from([services.line(), services.line()]);
-    assert_eq!(
-        two_lines(),
-        ["taken idle Kinfolio block", "taken sleep Kinfolio block"]
-            .map(String::from)
-            .into()
-    );
+    let mut releases = BTreeSet::new();
+    for expected in ["taken idle Kinfolio block"].iter().chain(on_sleep) {
+        assert_eq!(services.line(), *expected);
+        if let ["taken", what, ..] = Vec::from_iter(expected.split(' '))[..] {
+            releases.insert(format!("released {what}"));
+        }
+    }
     assert_eq!(ledger(&node)["power"]["metered"], no_battery);
     finish_transfer(&home);
-    assert_eq!(
-        two_lines(),
-        ["released idle", "released sleep"].map(String::from).into()
-    );
+    let lines = BTreeSet::from_iter(releases.iter().map(|_| services.line()));
+    assert_eq!(lines, releases);
 }

@@ -5,7 +5,9 @@ use std::sync::mpsc;
 use std::thread;
 use std::time::Duration;
 
-use keepawake::KeepAwake;
+/// What the system shows in its list of the programs that keep it awake.
+const APP: &str = "Kinfolio";
+const REASON: &str = "Kinfolio is copying photos";
 
 /// How long the system may take to answer.
 const ANSWER_TIME: Duration = Duration::from_secs(10);
@@ -41,19 +43,46 @@ pub fn stay_awake() -> Result<Awake, String> {
     Ok(Awake { _release: release })
 }
 
-fn request() -> keepawake::Result<KeepAwake> {
-    let mut builder = keepawake::Builder::default();
-    builder
+fn request() -> keepawake::Result<impl Sized> {
+    let against_idleness = keepawake::Builder::default()
         .idle(true)
-        .app_name("Kinfolio")
+        .app_name(APP)
         .app_reverse_domain("app.kinfolio.desktop")
-        .reason("Kinfolio is copying photos");
-    // Some Linux desktops have their own idle timer, which only the lock on sleep holds up. A service without a login
-    // session may take only the lock on idleness.
-    if cfg!(target_os = "linux")
-        && let Ok(request) = builder.sleep(true).create()
-    {
-        return Ok(request);
-    }
-    builder.sleep(false).create()
+        .reason(REASON)
+        .create()?;
+    Ok((against_idleness, against_sleep()))
+}
+
+/// Some Linux desktops have their own idle timer, which only a lock on sleep holds up. A service without a login
+/// session is refused this lock, and does without it.
+///
+/// Since systemd 257, the mode `block` also refuses the sleep that the lock's own user asks for, as a desktop does when
+/// the lid closes. `block-weak` allows that. Earlier versions do not know that mode, and their `block` allows it too.
+#[cfg(target_os = "linux")]
+fn against_sleep() -> Option<zbus::zvariant::OwnedFd> {
+    let bus = zbus::blocking::Connection::system().ok()?;
+    let inhibit = |mode: &str| {
+        bus.call_method(
+            Some("org.freedesktop.login1"),
+            "/org/freedesktop/login1",
+            Some("org.freedesktop.login1.Manager"),
+            "Inhibit",
+            &("sleep", APP, REASON, mode),
+        )
+    };
+    let answer = match inhibit("block-weak") {
+        Err(zbus::Error::MethodError(name, ..))
+            if name.as_str() == "org.freedesktop.DBus.Error.InvalidArgs" =>
+        {
+            inhibit("block")
+        }
+        answer => answer,
+    };
+    answer.ok()?.body().deserialize().ok()
+}
+
+/// Other systems have only one idle timer.
+#[cfg(not(target_os = "linux"))]
+fn against_sleep() -> Option<()> {
+    None
 }
