@@ -112,6 +112,7 @@ async fn look(
         due.extend(Notice::of_day(&found, words));
     }
     for Notice { title, body } in due {
+        let body = warnings::notification_body(&body);
         if let Err(error) = app.notification().builder().title(title).body(body).show() {
             tracing::warn!(%error, "a notification could not be shown");
         }

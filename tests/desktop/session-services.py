@@ -67,7 +67,7 @@ class Notifications:
 
     def called(self, _bus, _sender, _path, _interface, method, given, call):
         if method == "GetCapabilities":
-            call.return_value(GLib.Variant("(as)", (["body"],)))
+            call.return_value(GLib.Variant("(as)", (["body", "body-markup"],)))
         elif method == "GetServerInformation":
             call.return_value(GLib.Variant("(ssss)", ("panel", "test", "1", "1.2")))
         elif method == "Notify":

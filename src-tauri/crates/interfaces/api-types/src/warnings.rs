@@ -43,6 +43,18 @@ pub fn of(status: &LedgerStatus, words: &Words) -> Vec<Warning> {
         .collect()
 }
 
+/// A text in the form that a notification's body needs on this system. Linux desktops read the body as markup, so the
+/// name `Tom & <i>Ann` would lose a part, or leave the body empty. A title is plain text everywhere.
+pub fn notification_body(text: &str) -> String {
+    if cfg!(target_os = "linux") {
+        text.replace('&', "&amp;")
+            .replace('<', "&lt;")
+            .replace('>', "&gt;")
+    } else {
+        text.to_owned()
+    }
+}
+
 fn of_device(member: &MemberBody, words: &Words) -> Vec<Warning> {
     let mut name = String::from_iter(member.name.chars().take(NAME_CHARS_MAX));
     if name != member.name {
@@ -191,6 +203,19 @@ mod tests {
             "trouble": trouble, "disconnected": trouble == Some("not connected"),
         });
         json!({ "bucket": bucket, "not_backed_up_for_days": is_for_days })
+    }
+
+    #[test]
+    fn a_name_in_a_notification_is_never_read_as_markup() {
+        let text = "It’s <a href=\"x\">Tom</a> & R&amp;B’s birthday\n2 photos";
+        let on_linux =
+            "It’s &lt;a href=\"x\"&gt;Tom&lt;/a&gt; &amp; R&amp;amp;B’s birthday\n2 photos";
+        let expected = if cfg!(target_os = "linux") {
+            on_linux
+        } else {
+            text
+        };
+        assert_eq!(notification_body(text), expected);
     }
 
     #[test]
