@@ -95,6 +95,18 @@ impl Switch {
         must(&["-n", own, "route", "add", "224.0.0.0/4", "dev", "eth0"]);
     }
 
+    /// Runs `ip` with these words on a machine.
+    pub fn configure(&self, machine: u8, words: &str) {
+        let own = ["-n", self.name_of(machine)].into_iter();
+        must(&Vec::from_iter(own.chain(words.split(' '))));
+    }
+
+    /// The name of a machine's namespace. No other test uses it, and it is short enough for an interface.
+    #[must_use]
+    pub fn name_of(&self, machine: u8) -> &str {
+        &self.machines[usize::from(machine)]
+    }
+
     /// `command`, on a machine.
     #[must_use]
     pub fn on(&self, machine: u8, command: &Command) -> Command {

@@ -2,6 +2,7 @@
 //! checking it from outside.
 
 mod agreement;
+mod away_from_home;
 mod copied_folders;
 mod cut_networks;
 mod folder_put_back;

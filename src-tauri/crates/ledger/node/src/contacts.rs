@@ -74,14 +74,16 @@ impl Contacts {
 
     /// Adds the addresses that device `from` has reported. Returns whether anything changed.
     ///
-    /// A device knows its own addresses best, so those replace the learned ones. What it reports about a third device
-    /// may be out of date, so those addresses are added after the known ones.
+    /// A device knows its own addresses best, so those come first, and only the learned ones that [`may_return`] stay
+    /// behind them. What it reports about a third device may be out of date, so those addresses are added after the
+    /// known ones.
     pub(crate) fn add_reported(&mut self, from: DeviceId, contacts: Vec<Contact>) -> bool {
         let before = self.learned.clone();
         for Contact { device, addresses } in contacts {
             let known = self.learned.get(&device).into_iter().flatten();
             let addresses = if device == from {
-                unique_addresses(&addresses)
+                let earlier = known.filter(|earlier| may_return(earlier, &addresses));
+                unique_addresses(addresses.iter().chain(earlier))
             } else {
                 unique_addresses(known.chain(&addresses))
             };
@@ -131,6 +133,18 @@ impl Contacts {
         let written = files::replace(&self.path, text.as_bytes());
         written.map_err(io("could not write", &self.path))
     }
+}
+
+/// Whether a device that has the `current` addresses may get an `earlier` one back, because only a network of its
+/// machine is down. For example, the VPN of the PC at home is off on the morning on which the laptop leaves. If the
+/// laptop forgot that address, the two would not meet again before it comes home. Names and ports are settings instead.
+fn may_return(earlier: &Address, current: &[Address]) -> bool {
+    earlier.socket().is_some_and(|socket| {
+        !socket.ip().is_loopback()
+            && current
+                .iter()
+                .any(|address| address.port() == socket.port())
+    })
 }
 
 /// The first `ADDRESSES_MAX` different addresses, in their order.
@@ -224,6 +238,32 @@ mod tests {
                 ]
             );
         }
+    }
+
+    #[test]
+    fn the_address_of_a_network_that_is_down_is_kept_until_newer_ones_need_its_room() {
+        let folder = tempfile::tempdir().unwrap();
+        let one = DeviceId([1; 16]);
+        let mut contacts = Contacts::read(folder.path(), Vec::new());
+        let mut report = |addresses: &[&str]| {
+            let has_changed = contacts.add_reported(one, vec![contact(1, addresses)]);
+            (has_changed, contacts.addresses(one))
+        };
+        report(&["nas.example.org:1", "10.8.0.1:1", "10.0.0.1:1"]);
+        let kept = contact(1, &["10.0.0.1:1", "10.8.0.1:1"]).addresses;
+        assert_eq!(report(&["10.0.0.1:1"]), (true, kept.clone()));
+        // Each change is passed on to all peers, so the same report must not be a change again.
+        assert_eq!(report(&["10.0.0.1:1"]), (false, kept));
+
+        for network in 0..100 {
+            report(&[&format!("10.1.{network}.1:1")]);
+        }
+        let (_, known) = report(&["10.0.0.1:1"]);
+        assert_eq!(known.len(), ADDRESSES_MAX);
+        assert_eq!(
+            known[..2],
+            contact(1, &["10.0.0.1:1", "10.1.99.1:1"]).addresses
+        );
     }
 
     #[test]

@@ -9,6 +9,7 @@ mod admission;
 mod clocks;
 mod conditions;
 mod options;
+mod own_addresses;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::{SocketAddr, TcpListener};
@@ -38,6 +39,7 @@ use admission::{KnownDevices, admission};
 use conditions::Conditions;
 pub use options::NetworkOptions;
 use options::{EntryQueue, ListenerContext};
+use own_addresses::OwnAddresses;
 
 /// Maximum number of events that wait for the loop before the readers pause.
 const EVENTS_MAX: usize = 4096;
@@ -90,6 +92,7 @@ pub(crate) struct Network {
     /// The listener's address, and the guard that stops the listener when it is dropped.
     listening: Option<(SocketAddr, DropGuard)>,
     advertised: Vec<Address>,
+    own_addresses: OwnAddresses,
     discovery: Discovery,
     /// When to search next. `None` while no member is missing.
     search_at: Option<Instant>,
@@ -163,6 +166,7 @@ impl Network {
             dialers: BTreeMap::new(),
             listening: None,
             advertised,
+            own_addresses: OwnAddresses::default(),
             discovery: Discovery::default(),
             search_at: None,
             entered: published.entered_addresses.subscribe(),
@@ -182,7 +186,7 @@ impl Network {
             let (local, guard) = context.listen(root, listener, &self.known)?;
             self.listening = Some((local, guard));
             self.discovery = Discovery::start(self.me, local);
-            self.introduce();
+            self.announce_new_addresses();
             self.dial();
         }
         Ok(())
@@ -193,6 +197,8 @@ impl Network {
     pub(crate) async fn next(&mut self, takes_entries: bool) -> NetworkEvent {
         loop {
             let due = self.conditions.due();
+            // A device without connections has nobody to tell. It looks at its addresses when it gets a connection.
+            let has_links = self.links.devices().next().is_some();
             let is_member = |device| self.admitted.member(device).is_some();
             // The arms with `break` may have changed whom to dial, or where.
             tokio::select! {
@@ -207,6 +213,11 @@ impl Network {
                 Ok(()) = self.wakings.changed() => break self.search_after_sleep(),
                 () = until(self.search_at) => break self.search(),
                 () = until(due) => self.send_condition(),
+                () = until(self.own_addresses.due()), if has_links => {
+                    if self.announce_new_addresses() {
+                        break;
+                    }
+                }
             }
         }
         self.dial();
@@ -259,6 +270,7 @@ impl Network {
                 {
                     files.add_link(&link);
                 }
+                self.announce_new_addresses();
                 self.links.up(link);
                 self.send(device, &self.introduction());
                 self.send(device, &PeerMessage::Condition(self.conditions.own()));
@@ -406,6 +418,17 @@ impl Network {
         }
     }
 
+    /// Tells every connected peer if this device's addresses have changed, and returns whether they have.
+    fn announce_new_addresses(&mut self) -> bool {
+        let has_changed = self
+            .listens_at()
+            .is_some_and(|local| self.own_addresses.update(local, &self.advertised));
+        if has_changed {
+            self.introduce();
+        }
+        has_changed
+    }
+
     /// Sends all known addresses to every connected peer.
     fn introduce(&self) {
         let introduction = self.introduction();
@@ -416,9 +439,9 @@ impl Network {
 
     /// The message with the addresses of this device and of all other members.
     fn introduction(&self) -> PeerMessage {
-        let own = self.listens_at().map(|local| Contact {
+        let own = self.listens_at().map(|_| Contact {
             device: self.me,
-            addresses: reachable_at(local, &self.advertised),
+            addresses: self.own_addresses.list().to_vec(),
         });
         PeerMessage::Contacts(self.known_contacts().into_iter().chain(own).collect())
     }
@@ -499,6 +522,7 @@ impl Network {
         self.context = None;
         self.discovery = Discovery::default();
         self.listening = None;
+        self.own_addresses = OwnAddresses::default();
         self.dialers.clear();
         self.close_links();
     }
