@@ -1,6 +1,7 @@
 //! Backups on disks that come and go: an empty mount point, another disk or an older copy in the backup's
 //! place is noticed, no original goes because of it, and each of several disks restores the household.
 
+mod alarms;
 mod marker;
 mod new_disk;
 

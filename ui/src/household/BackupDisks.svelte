@@ -18,7 +18,7 @@
 
 <!-- The disks that are used in turn for the backup folder. -->
 <ul aria-label={t('disk.list')} data-testid="disks">
-  {#each disks as disk (disk.disk)}
+  {#each disks as disk, at (at)}
     <li>
       <span>{diskName(disk)}</span>
       <span class="when">

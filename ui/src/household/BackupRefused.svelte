@@ -55,7 +55,7 @@
     {#if canAnswer}
       <div class="ends">
         {#if disks.length > 1}
-          {#each disks as old (old.disk)}
+          {#each disks as old, at (at)}
             {@render replaces(old, t('disk.new.replaces.one', { disk: diskName(old) }))}
           {/each}
         {:else}

@@ -138,6 +138,11 @@ it('a lost disk is taken off the list while another one is connected', async () 
   await expectSent(backend.changeHouseholdSettings, { replace_disk: '3f2a91c0' });
 });
 
+it('two disks with one id are both listed', async () => {
+  await open({ disks: [{ ...FIRST, here: true }, FIRST] });
+  expect((await screen.findByTestId('disks')).children).toHaveLength(2);
+});
+
 it('many changed files are backed up only after a click', async () => {
   const backend = await open({ waiting: 400, new_versions: 400, new_version_bytes: 2e9 });
   expect(text('new-versions')).toContain('2 GB');

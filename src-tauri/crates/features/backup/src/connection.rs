@@ -5,6 +5,7 @@
 //! disk may be plugged in hours later, and the household may choose another backup at any time. Errors only become
 //! problems in the status, one for each kind of [`Work`].
 
+mod absence;
 mod finding;
 mod state;
 
@@ -38,6 +39,7 @@ use crate::origin::RestoreSource;
 use crate::setup::expect_outside_library;
 use crate::work::Work;
 
+use absence::Absence;
 pub(crate) use finding::is_absent;
 pub use state::{Disk, LateChanges, Status};
 
@@ -96,6 +98,31 @@ struct State {
     status: Status,
     /// The current problem of each kind of work.
     troubles: BTreeMap<Work, Trouble>,
+    /// The kinds of work whose last round has not found the backup's disk.
+    absences: BTreeMap<Work, Absence>,
+}
+
+impl State {
+    /// Sets the problem of `work`. It is logged unless some work has a problem with the same text already.
+    fn set_problem(&mut self, work: Work, trouble: Trouble) {
+        if self
+            .troubles
+            .values()
+            .all(|known| known.text != trouble.text)
+        {
+            tracing::warn!("{trouble}");
+        }
+        self.troubles.insert(work, trouble);
+    }
+
+    /// Returns whether `work` had a problem.
+    fn remove_problem(&mut self, work: Work) -> bool {
+        let had_problem = self.troubles.remove(&work).is_some();
+        if had_problem && self.troubles.is_empty() {
+            tracing::info!(bucket = self.status.backup, "the bucket works again");
+        }
+        had_problem
+    }
 }
 
 impl BackupConnection {
@@ -238,9 +265,13 @@ impl BackupConnection {
         state.opened = Some(Arc::clone(&store));
         state.keys_fingerprint = key_fingerprint(&store);
         state.awaited_folder = awaited_folder;
+        let is_back = state.end_absence();
         drop(state);
-        finding::remove_placeholder(&store);
         self.notify_disk_change();
+        if is_back {
+            self.end_pauses();
+        }
+        finding::remove_placeholder(&store);
         Ok(store)
     }
 
@@ -352,24 +383,21 @@ impl BackupConnection {
         {
             self.set_gap(backup, true);
         }
+        let mut state = self.lock_state();
+        let is_problem = state.note_round(work, error);
         match error {
-            Some(error) => self.report_problem(work, error),
-            None => self.clear_problem(work),
+            Some(error) if is_problem => state.set_problem(work, error.into()),
+            Some(_) => {}
+            None => {
+                drop(state);
+                self.clear_problem(work);
+            }
         }
     }
 
-    /// Sets the problem of `work`. It is logged unless some work has a problem with the same text already.
+    /// Sets the problem of `work`.
     pub(crate) fn report_problem(&self, work: Work, trouble: impl Into<Trouble>) {
-        let trouble = trouble.into();
-        let mut state = self.lock_state();
-        let is_logged = state
-            .troubles
-            .values()
-            .any(|known| known.text == trouble.text);
-        state.troubles.insert(work, trouble.clone());
-        if !is_logged {
-            tracing::warn!("{trouble}");
-        }
+        self.lock_state().set_problem(work, trouble.into());
     }
 
     /// Whether this kind of work has a problem.
@@ -379,16 +407,11 @@ impl BackupConnection {
 
     /// Clears the problem of `work`, if it has one.
     pub(crate) fn clear_problem(&self, work: Work) {
-        let mut state = self.lock_state();
-        if state.troubles.remove(&work).is_none() {
-            return;
-        }
-        if state.troubles.is_empty() {
-            tracing::info!(bucket = state.status.backup, "the bucket works again");
-        }
-        drop(state);
+        let had_problem = self.lock_state().remove_problem(work);
         // Other work may succeed again, too.
-        self.end_pauses();
+        if had_problem {
+            self.end_pauses();
+        }
     }
 
     /// Wakes the workers that wait for `Trigger::BackupDisk`. `Checking` then compares all originals with the records.
@@ -456,6 +479,7 @@ impl BackupConnection {
                     .map(|trouble| (Work::Originals, trouble))
                     .into_iter()
                     .collect(),
+                absences: BTreeMap::new(),
             };
         }
         state

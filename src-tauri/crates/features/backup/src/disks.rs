@@ -296,8 +296,12 @@ async fn forget_copies(backup: &Backup, address: &str, disk: &str) -> Result<()>
 
 /// The disks that take turns at the backup's address, for the status, with the first disk first. `here` is the name of
 /// the connected backup, and `missed` are those of the disks that may be erased.
+///
+/// An id is unique only among the disks at one `address`. For a moment after a person has chosen another folder, the
+/// counts are still about the earlier one, which has a first disk too.
 pub(crate) fn disks(
     layout: &Layout,
+    address: &str,
     here: Option<String>,
     missed: Vec<String>,
     counts: Option<&CopyCounts>,
@@ -310,6 +314,7 @@ pub(crate) fn disks(
     for name in missed.into_iter().chain(here.clone()) {
         known.entry(name).or_default();
     }
+    known.retain(|name, _| address_of(name) == address);
     let disk = |(name, held): (String, OnDisk)| Disk {
         id: disk_id(&name).to_owned(),
         here: here.as_ref() == Some(&name),
@@ -325,6 +330,23 @@ mod tests {
     use super::*;
     use crate::credentials::connect;
     use crate::marker::read_marker;
+
+    #[test]
+    fn the_disks_of_an_earlier_folder_are_not_listed_beside_those_of_the_new_one() {
+        let folder = tempfile::tempdir().unwrap();
+        let mut counts = CopyCounts::default();
+        counts.disks.entry("file:///old".to_owned()).or_default();
+        let here = Some("file:///new".to_owned());
+        let listed = disks(
+            &Layout::new(folder.path()),
+            "file:///new",
+            here,
+            Vec::new(),
+            Some(&counts),
+        );
+        let listed = Vec::from_iter(listed.iter().map(|disk| (disk.id.as_str(), disk.here)));
+        assert_eq!(listed, [(FIRST_DISK, true)]);
+    }
 
     #[tokio::test(flavor = "multi_thread")]
     async fn a_slower_device_does_not_overwrite_the_marker_of_a_faster_one() {

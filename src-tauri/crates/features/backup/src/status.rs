@@ -33,7 +33,8 @@ pub fn status(backup: &Backup) -> Option<Status> {
     let known = knowledge.of(name.as_deref().unwrap_or_default());
     let doubts = &backup.connection().doubts;
     let is_in_doubt = doubts.has(name.as_deref().unwrap_or_default());
-    let missed = doubts.missed_at(address_of(name.as_deref().unwrap_or_default()));
+    let ledger_address = address_of(name.as_deref().unwrap_or_default()).to_owned();
+    let missed = doubts.missed_at(&ledger_address);
     let mut counted = name.and_then(|name| counts.as_ref()?.backup(&name));
     if let Some(counted) = counted.as_mut().filter(|_| is_in_doubt) {
         counted.waiting += std::mem::take(&mut counted.stored);
@@ -83,7 +84,13 @@ pub fn status(backup: &Backup) -> Option<Status> {
             .blocks
             .map(|held| blocks.saturating_sub(held) + changes_behind.min(1))
             .filter(|behind| *behind > 0 || is_checked),
-        disks: disks::disks(backup.layout(), connected, missed, counts.as_ref()),
+        disks: disks::disks(
+            backup.layout(),
+            &ledger_address,
+            connected,
+            missed,
+            counts.as_ref(),
+        ),
         ..status
     })
 }
