@@ -404,6 +404,20 @@ describe('error handling', () => {
     expect((await screen.findByTestId('viewer-gone')).textContent).toContain('no longer in the library');
   });
 
+  it('asks for the printed code, and names no file, while the server has no library', async () => {
+    const backend = await open({ desktop: false });
+    const refusal = new BackendError('unauthorized', 'Sign in.', { status: 401, firstStart: true });
+    backend.ledger.mockRejectedValue(refusal);
+    backend.access.signIn.mockRejectedValue(new BackendError('unauthorized', 'Wrong.', { status: 401 }));
+    await app?.connection.check();
+    await fireEvent.input(await screen.findByLabelText('Access code'), { target: { value: 'old' } });
+    await fireEvent.click(screen.getByRole('button', { name: 'Sign in' }));
+    await screen.findByText(/Use the one from Kinfolio’s latest start/);
+    const page = screen.getByTestId('sign-in').textContent;
+    expect(page).toContain('its first message showed an access code');
+    expect(page).not.toMatch(/api-token|password/i);
+  });
+
   it('shows the sign-in when the session ends, and returns afterwards', async () => {
     const backend = await open({ desktop: false });
     backend.ledger.mockRejectedValue(new BackendError('unauthorized', 'Sign in.', { status: 401 }));

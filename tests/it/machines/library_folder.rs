@@ -79,6 +79,7 @@ fn smoke_only_the_admin_creates_a_household_on_the_welcome_page() {
             )
         };
         create(&[]).is_problem(401, "unauthorized");
+        assert_eq!(browser.get("/api/v1/ledger").json()["first_start"], true);
         sign_in("wrong").is_problem(401, "unauthorized");
         let signed_in = sign_in(code).is(204);
         let cookie = (
@@ -88,6 +89,7 @@ fn smoke_only_the_admin_creates_a_household_on_the_welcome_page() {
         create(&[cookie, ("origin", "https://example.org")]).is_problem(403, "foreign_origin");
         let made = create(&[cookie]).is(201).json();
         sign_in(code).is_problem(401, "unauthorized");
+        assert!(browser.get("/api/v1/ledger").json()["first_start"].is_null());
         let status = Client::new(&api, made["token"].as_str()).get("/api/v1/ledger");
         assert_eq!(status.is(200).json()["household"], "Home");
     }));

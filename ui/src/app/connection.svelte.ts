@@ -46,6 +46,8 @@ export class Connection {
   suggestedDevice = $state<string | null>(null);
   /** Whether a restore was started here and did not finish. */
   halfRestored = $state(false);
+  /** Whether the sign-in is for a server without a library, which has neither a password nor a file with its code. */
+  isFirstSignIn = $state(false);
   failure = $state<string | null>(null);
 
   private readonly notices: Notices;
@@ -219,6 +221,7 @@ export class Connection {
       return;
     }
     this.online = true;
+    this.isFirstSignIn = error instanceof BackendError && error.firstStart;
     if (code === 'unauthorized') void this.signOut();
     else if (code === 'no_library') {
       this.suggestedDevice = error instanceof BackendError ? error.device : null;

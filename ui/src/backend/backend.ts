@@ -26,11 +26,13 @@ export class BackendError extends Error {
   readonly device: string | null;
   /** For `no_library`: whether a restore was started and did not finish. */
   readonly restoring: boolean;
+  /** For `unauthorized`: whether the server has no library yet. */
+  readonly firstStart: boolean;
 
   constructor(
     code: string,
     message: string,
-    more: { status?: number; at?: number; device?: string; restoring?: boolean } = {},
+    more: { status?: number; at?: number; device?: string; restoring?: boolean; firstStart?: boolean } = {},
   ) {
     super(message);
     this.name = 'BackendError';
@@ -39,6 +41,7 @@ export class BackendError extends Error {
     this.at = more.at ?? null;
     this.device = more.device ?? null;
     this.restoring = more.restoring ?? false;
+    this.firstStart = more.firstStart ?? false;
   }
 }
 

@@ -478,5 +478,6 @@ async function problem(response: Response): Promise<BackendError> {
     ...(typeof at === 'number' ? { at } : {}),
     ...(text('device') ? { device: text('device') as string } : {}),
     restoring: fields['restoring'] === true,
+    firstStart: fields['first_start'] === true,
   });
 }

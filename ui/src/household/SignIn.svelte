@@ -11,6 +11,8 @@
   let fault = $state<string | null>(null);
   let needsTls = $state(false);
 
+  const isFirst = $derived(connection.isFirstSignIn);
+
   async function signIn(event: SubmitEvent) {
     event.preventDefault();
     if (busy || token.trim() === '') return;
@@ -22,7 +24,7 @@
       needsTls = codeOf(error) === 'tls_required';
       fault =
         codeOf(error) === 'unauthorized'
-          ? t('signin.wrong')
+          ? t(isFirst ? 'signin.first.wrong' : 'signin.wrong')
           : t('signin.failed', { reason: messageOf(error) });
     } finally {
       busy = false;
@@ -30,10 +32,10 @@
   }
 </script>
 
-<LogoPage testid="sign-in" title={t('signin.title')} lead={t('signin.lead')}>
+<LogoPage testid="sign-in" title={t('signin.title')} lead={t(isFirst ? 'signin.first.lead' : 'signin.lead')}>
   <form onsubmit={signIn}>
     <label class="field">
-      <span>{t('signin.secret')}</span>
+      <span>{t(isFirst ? 'signin.token' : 'signin.secret')}</span>
       <!-- svelte-ignore a11y_autofocus -->
       <input
         class="input"

@@ -79,6 +79,12 @@ afterEach(() => {
 });
 
 describe('restoring a household', () => {
+  it('names no length for the key, which grows each time that it is replaced', async () => {
+    await openRestore();
+    const hint = screen.getByLabelText('Recovery key').getAttribute('aria-describedby') ?? '';
+    expect(document.getElementById(hint)?.textContent).toContain('The whole key, as printed or saved.');
+  });
+
   it('leads to the question where the folders of the old PC are now', async () => {
     const backend = await openRestore();
     backend.setOwnFolders([anOwnFolder({ state: 'missing', question: 'device_gone', missing: 12 })]);

@@ -3,12 +3,12 @@
 
 use std::sync::Arc;
 
-use axum::Router;
 use axum::extract::{DefaultBodyLimit, Request, State};
 use axum::http::{StatusCode, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
 use axum::routing::post;
+use axum::{Json, Router};
 use cookie::{Cookie, SameSite};
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::access::SessionBody;
@@ -18,6 +18,7 @@ use kinfolio_http_access::{Caller, expect_own_origin};
 use kinfolio_http_api::extract;
 use kinfolio_http_server::cookies;
 use kinfolio_library::Token;
+use serde::Serialize;
 
 use crate::TrustedProxy;
 
@@ -28,6 +29,14 @@ struct Guard {
     /// The value of the cookie. It is not the code, because other servers on the same machine get the cookie too.
     session: Token,
     proxies: Vec<TrustedProxy>,
+}
+
+/// The refusal of a browser without the cookie. It tells the page not to ask for a password or for a library's file.
+#[derive(Serialize)]
+struct NotSignedIn {
+    #[serde(flatten)]
+    problem: Problem,
+    first_start: bool,
 }
 
 /// The same routes for a browser that has signed in, and the route that signs it in.
@@ -76,9 +85,15 @@ async fn check(
     );
     expect_own_origin(&client, request.method(), request.headers())?;
     if !cookies::named(request.headers(), COOKIE).any(|value| guard.session.accepts(value)) {
-        return Err(Problem::unauthorized(
+        let problem = Problem::unauthorized(
             "this folder has no library yet: sign in with the access code that `kinfolio serve` has printed",
-        ));
+        );
+        let body = Json(NotSignedIn {
+            problem: problem.clone(),
+            first_start: true,
+        });
+        let (head, _) = problem.into_response().into_parts();
+        return Ok(Response::from_parts(head, body.into_response().into_body()));
     }
     // These requests carry the recovery key or the credentials of a cloud.
     let path = request.uri().path();
