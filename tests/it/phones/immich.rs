@@ -1,5 +1,6 @@
 //! Immich's protocol: its real command line, and the calls of its mobile app as its API description gives them.
 
+mod files;
 mod free_up_space;
 
 use std::fs;
@@ -19,7 +20,8 @@ const LOGIN: &str =
     "accessToken isAdmin isOnboarded name profileImagePath shouldChangePassword userEmail userId";
 const USER: &str = "avatarColor clusterGroupId createdAt deletedAt email id isAdmin license name oauthId profileChangedAt profileImagePath \
     quotaSizeInBytes quotaUsageInBytes shouldChangePassword status storageLabel updatedAt";
-const PREFERENCES: &str = "albums cast download emailNotifications folders memories people purchase ratings sharedLinks tags";
+const PREFERENCES: &str = "albums appriseNotifications cast download emailNotifications folders memories people purchase ratings \
+    recentlyAdded sharedLinks tags";
 const FEATURES: &str = "configFile duplicateDetection email facialRecognition importFaces map oauth oauthAutoLaunch \
     passwordLogin reverseGeocoding search sidecar smartSearch trash";
 const CONFIG: &str = "externalDomain isInitialized isOnboarded loginPageMessage mapDarkStyleUrl mapLightStyleUrl \
@@ -37,10 +39,10 @@ fn expect_fields(value: &Value, fields: &str) {
     }
 }
 
-/// What the app of version 3 asks for.
-const TYPES: &str = "AuthUsersV1 UsersV1 AssetsV2 AssetExifsV1 AssetEditsV1 PartnersV1 PartnerAssetsV2 PartnerAssetExifsV1 \
-    AlbumsV2 AlbumUsersV1 AlbumAssetsV2 AlbumAssetExifsV1 AlbumToAssetsV1 MemoriesV1 MemoryToAssetsV1 StacksV1 \
-    PartnerStacksV1 UserMetadataV1 PeopleV1 AssetFacesV2 AssetOcrV1";
+/// The newest of each type that the description of version 4 has, except those of its optional features.
+const TYPES: &str = "AuthUsersV2 UsersV1 AssetsV2 AssetExifsV1 AssetEditsV1 PartnersV1 PartnerAssetsV2 PartnerAssetExifsV1 \
+    AlbumsV2 AlbumUsersV1 AlbumAssetsV2 AlbumAssetExifsV1 AlbumToAssetsV1 MemoriesV2 MemoryToAssetsV2 StacksV1 \
+    PartnerStacksV1 UserMetadataV1 PeopleV1 AssetFacesV3 AssetOcrV1";
 
 /// The app. It sends no token, only the cookies that signing in has set.
 pub(crate) struct App {
@@ -171,7 +173,7 @@ fn the_app_signs_in_backs_up_and_continues_at_another_device() {
     );
     assert_eq!(anybody.get("/api/server/ping").json()["res"], "pong");
     for (topic, fields) in [
-        ("version", "major minor patch"),
+        ("version", "featureLevel major minor patch prerelease"),
         ("features", FEATURES),
         ("config", CONFIG),
     ] {
@@ -260,6 +262,69 @@ fn the_app_signs_in_backs_up_and_continues_at_another_device() {
     two.kill();
     assert_eq!(send(&here, "IMG_3.JPG", &gradient(160)).status, 201);
     assert_eq!(sync(&App::sign_in(&one, &token)).len(), 2);
+}
+
+#[test]
+fn the_server_answers_as_version_4_without_its_optional_features() {
+    let home = Household::found();
+    let node = home.serve();
+    let app = App::sign_in(&node, &connect(&home, "Phone"));
+    assert_eq!(
+        app.get("/api/server/version").json(),
+        json!({ "major": 4, "minor": 0, "patch": 0, "prerelease": null, "featureLevel": 1 })
+    );
+    let public = node.stranger().get("/api/public/config").is(200).json();
+    expect_fields(&public, "ffmpeg map oauth passkey passwordLogin server");
+    assert_eq!(public["passwordLogin"]["enabled"], true);
+    expect_fields(
+        &app.get("/api/config").is(200).json(),
+        "image machineLearning notifications reverseGeocoding trash user",
+    );
+    expect_fields(
+        &app.get("/api/users/me/preferences").json()["people"],
+        "enabled sidebarWeb updateStrategy",
+    );
+
+    let ids = [10, 60].map(|blue| {
+        send(&app, &format!("{blue}.jpg"), &gradient(blue))
+            .is(201)
+            .json()["id"]
+            .take()
+    });
+    assert!(app.sort(&ids[0], "Camera").is_null());
+    let wanted = json!({ "types": ["AlbumsV3", "AlbumUsersV1"] });
+    let body = app.send("POST", "/api/sync/stream", &wanted).is(200).body;
+    let lines: Vec<Value> = serde_json::Deserializer::from_slice(&body)
+        .into_iter()
+        .map(Result::unwrap)
+        .collect();
+    assert_eq!(
+        [&lines[0]["type"], &lines[1]["type"]],
+        ["AlbumV3", "AlbumUserV1"]
+    );
+    assert_eq!(lines[0]["data"]["isPinned"], false);
+
+    let search = |cursor: &Value| {
+        app.send(
+            "POST",
+            "/api/search/metadata",
+            &json!({ "size": 1, "cursor": cursor }),
+        )
+    };
+    let first = search(&Value::Null).json()["assets"].take();
+    let second = search(&first["nextCursor"]).json()["assets"].take();
+    assert_ne!(first["items"][0]["id"], second["items"][0]["id"]);
+    assert_eq!(
+        json!([second["count"], second["nextCursor"]]),
+        json!([1, null])
+    );
+    assert_eq!(search(&json!("next")).status, 400);
+    // Version 4 changes an asset with `PATCH`, and earlier clients do with `PUT`.
+    let path = format!("/api/assets/{}", ids[0].as_str().unwrap());
+    assert_eq!(
+        app.send("PATCH", &path, &json!({})).status,
+        app.send("PUT", &path, &json!({})).status
+    );
 }
 
 #[test]
@@ -400,7 +465,7 @@ fn system_the_app_gets_its_own_thumbnails_and_albums_and_a_websocket() {
         assert_eq!(other.get(&path).status, 400);
     }
     // A 401 would sign it out.
-    for missing in ["/api/memories", &format!("{path}/original")] {
+    for missing in ["/api/memories", &format!("{path}/ocr")] {
         assert_eq!(app.get(missing).status, 404, "{missing}");
     }
 

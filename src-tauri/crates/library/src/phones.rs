@@ -20,7 +20,7 @@ use tokio::time::sleep;
 use crate::Library;
 
 pub use kinfolio_core::household::settings::allows_phones as are_allowed;
-pub use kinfolio_formats::endings::{MOVIES, PICTURES};
+pub use kinfolio_formats::endings::{MOVIES, PICTURES, RARE_MOVIES, RARE_PICTURES};
 
 /// The names of the secrets with each device's addresses begin with this. They change too often for the ledger.
 const ADDRESSES: &str = "phone-addresses/";

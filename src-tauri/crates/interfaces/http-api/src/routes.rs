@@ -57,6 +57,9 @@ mod visits;
 mod watched;
 mod webhooks;
 
+pub use photos::whole_file;
+pub use videos::converted_for_guests;
+
 use axum::Router;
 use axum::extract::FromRef;
 use axum::http::Method;

@@ -17,7 +17,14 @@ use crate::request::{Answer, COOKIE, Guest, IsHttps, User};
 use crate::{Refusal, ids};
 
 /// The version of the description that this follows. Clients choose their requests by it.
-const MAJOR: u8 = 3;
+const MAJOR: u8 = 4;
+
+/// The last of the description's optional features that Kinfolio has. They count up, so a higher number would promise
+/// passkeys, and 5 would make the app send its photos to `/api/uploads`.
+const FEATURE_LEVEL: u8 = 1;
+
+const LOGIN_MESSAGE: &str =
+    "Kinfolio: enter any email address, and this phone's token as the password.";
 
 /// The longest that clients keep a cookie.
 const COOKIE_LIFETIME: Duration = Duration::days(400);
@@ -32,20 +39,27 @@ pub(crate) async fn server(
     Path(topic): Path<String>,
     user: Result<User, Refusal>,
 ) -> Answer {
-    let endings = |all: &[&str]| {
-        all.iter()
+    let endings = |usual: &[&str], rare: &[&str]| {
+        usual
+            .iter()
+            .chain(rare)
             .map(|ending| format!(".{ending}"))
             .collect::<Vec<_>>()
     };
     Ok(Json(match topic.as_str() {
         "ping" => json!({ "res": "pong" }),
-        "version" => json!({ "major": MAJOR, "minor": 0, "patch": 0, "prerelease": null }),
+        "version" => {
+            json!({ "major": MAJOR, "minor": 0, "patch": 0, "prerelease": null, "featureLevel": FEATURE_LEVEL })
+        }
         "about" => {
             json!({ "version": format!("v{MAJOR}.0.0"), "versionUrl": "", "licensed": false })
         }
-        "media-types" => {
-            json!({ "image": endings(&phones::PICTURES), "video": endings(&phones::MOVIES), "sidecar": [".xmp"] })
-        }
+        // The app leaves out a file with another ending, and still calls its backup complete.
+        "media-types" => json!({
+            "image": endings(&phones::PICTURES, &phones::RARE_PICTURES),
+            "video": endings(&phones::MOVIES, &phones::RARE_MOVIES),
+            "sidecar": [".xmp"],
+        }),
         "features" => {
             let off = "configFile duplicateDetection email facialRecognition importFaces map oauth oauthAutoLaunch ocr \
                 realtimeTranscoding reverseGeocoding search smartSearch trash";
@@ -53,7 +67,7 @@ pub(crate) async fn server(
             off.split(' ').map(|name| (name, false)).chain(on).collect()
         }
         "config" => json!({
-            "loginPageMessage": "Kinfolio: enter any email address, and this phone's token as the password.",
+            "loginPageMessage": LOGIN_MESSAGE,
             "isInitialized": true, "isOnboarded": true, "maintenanceMode": false, "publicUsers": false,
             "externalDomain": "", "mapDarkStyleUrl": "", "mapLightStyleUrl": "", "oauthButtonText": "",
             "oauthAccountManagementUrl": "", "minFaces": 3, "trashDays": 30, "userDeleteDelay": 7,
@@ -74,6 +88,25 @@ pub(crate) async fn server(
                 "Kinfolio answers only what backups need".to_owned(),
             ));
         }
+    }))
+}
+
+/// The fields of the settings for everybody, and of those for users. They succeed the topics `config` and `features`.
+pub(crate) async fn config(_: Guest) -> Json<Value> {
+    let off = json!({ "enabled": false });
+    Json(json!({
+        "server": { "loginPageMessage": LOGIN_MESSAGE, "externalDomain": "", "publicUsers": false },
+        "passwordLogin": { "enabled": true }, "passkey": off, "reverseGeocoding": off,
+        "oauth": { "enabled": false, "autoLaunch": false, "buttonText": "" },
+        "map": { "enabled": false, "darkStyle": "", "lightStyle": "" },
+        "ffmpeg": { "realtime": { "enabled": false, "resolutions": [], "videoCodecs": [] } },
+        "image": { "fullsize": off, "preview": { "size": 1080 }, "thumbnail": { "size": 256 } },
+        "machineLearning": {
+            "enabled": false, "clip": off, "duplicateDetection": off, "ocr": off,
+            "facialRecognition": { "enabled": false, "minFaces": 3 },
+        },
+        "notifications": { "apprise": off, "smtp": off },
+        "trash": { "enabled": false, "days": 30 }, "user": { "deleteDelay": 7 },
     }))
 }
 
@@ -160,9 +193,14 @@ pub(crate) async fn preferences(_: User) -> Json<Value> {
         "albums": { "defaultAssetOrder": "asc" }, "cast": { "gCastEnabled": false },
         "download": { "archiveSize": 1 << 30, "includeEmbeddedVideos": false },
         "emailNotifications": { "enabled": false, "albumInvite": false, "albumUpdate": false },
+        "appriseNotifications": {
+            "enabled": false, "albumInvite": false, "albumUpdate": false, "tag": "", "urls": [],
+            "useServerConfig": false,
+        },
+        "people": { "enabled": false, "sidebarWeb": false, "updateStrategy": "self" },
         "memories": { "enabled": false, "sidebarWeb": false, "duration": 5 },
         "purchase": { "showSupportBadge": false, "hideBuyButtonUntil": "2100-01-01T00:00:00.000Z" },
-        "folders": off, "people": off, "ratings": off, "recentlyAdded": off, "sharedLinks": off, "tags": off,
+        "folders": off, "ratings": off, "recentlyAdded": off, "sharedLinks": off, "tags": off,
     }))
 }
 

@@ -211,6 +211,8 @@ pub(crate) async fn statistics(State(library): State<Library>, user: User) -> An
 #[derive(Deserialize)]
 pub(crate) struct Search {
     page: Option<usize>,
+    /// The number of a page too, as `nextCursor` has given it.
+    cursor: Option<String>,
     size: Option<usize>,
     visibility: Option<String>,
 }
@@ -220,7 +222,11 @@ pub(crate) async fn search(
     User { sender, .. }: User,
     Json(search): Json<Search>,
 ) -> Answer {
-    let page = search.page.unwrap_or(1).max(1);
+    let cursor = search.cursor.map(|cursor| cursor.parse()).transpose();
+    let cursor = cursor.map_err(|_| {
+        Refusal::bad("the cursor is not valid: send the nextCursor of the last page")
+    })?;
+    let page = cursor.or(search.page).unwrap_or(1).max(1);
     let size = search.size.unwrap_or(250).clamp(1, PAGE_MAX);
     let (photos, all) = match search.visibility.as_deref() {
         None | Some("" | "timeline") => {
@@ -231,12 +237,19 @@ pub(crate) async fn search(
     let items: Vec<_> = photos.iter().map(|photo| about(sender.id, photo)).collect();
     let next = (page.saturating_mul(size) < all).then(|| (page + 1).to_string());
     Ok(Json(json!({
-        "assets": { "count": items.len(), "total": all, "items": items, "facets": [], "nextPage": next },
+        "assets": {
+            "count": items.len(), "total": all, "items": items, "facets": [], "nextPage": next, "nextCursor": next,
+        },
         "albums": { "count": 0, "total": 0, "items": [], "facets": [] },
     })))
 }
 
-async fn own(library: &Library, sender: SenderId, id: String) -> Result<Hashed, Refusal> {
+/// The asset with this id, if the sender has uploaded its bytes and it is not hidden.
+pub(crate) async fn own(
+    library: &Library,
+    sender: SenderId,
+    id: String,
+) -> Result<Hashed, Refusal> {
     match ids::assets(library, &[id]).await?.pop().flatten() {
         Some(found) if uploads::is_from(library.core(), sender, found.0.id).await? => Ok(found),
         _ => Err(Refusal::bad(

@@ -15,13 +15,13 @@ use serde_json::{Value, json};
 use crate::request::{Answer, User};
 use crate::{Refusal, account, ids};
 
-/// The fields of all schemas that describe an album. Version 3 takes its owner from `albumUsers`.
+/// The fields of all schemas that describe an album. Since version 3, its owner comes from `albumUsers`.
 pub(crate) fn about_album(owner: &Value, name: &str, count: u64) -> Value {
     json!({
         "id": ids::of_name(name), "albumName": name, "name": name, "assetCount": count, "description": "",
         "ownerId": owner["id"], "owner": owner, "albumUsers": [{ "user": owner, "role": "owner" }],
         "assets": [], "albumThumbnailAssetId": null, "thumbnailAssetId": null, "order": "desc",
-        "shared": false, "hasSharedLink": false, "isActivityEnabled": false,
+        "shared": false, "hasSharedLink": false, "isActivityEnabled": false, "isPinned": false,
         "createdAt": ids::time(0), "updatedAt": ids::time(0),
     })
 }

@@ -4,15 +4,16 @@
 //! [`router`] answers Immich's mobile app and command lines. Each token is a user who sees only its own uploads.
 //! [`moving_in`] is a client that copies a library from an Immich server.
 //!
-//! The sync stream follows the description of version 3, and most other calls that of 1.137. Albums and the order of
-//! confirmations follow the protocol notes of <https://github.com/gumnut-ai/immich-adapter>. The system tests replay
-//! the app's calls with only its cookies.
+//! The calls follow the description of version 4.0.1, and keep the fields that earlier clients read. Albums and the
+//! order of confirmations follow the protocol notes of <https://github.com/gumnut-ai/immich-adapter>. The tests
+//! replay the app's calls with only its cookies.
 //!
 //! Signing in sets the cookie `immich_access_token`. It works at every device under the same host name, and only for
 //! these routes. Routes that Kinfolio lacks answer 404, because a 401 would sign the app out.
 
 mod account;
 mod assets;
+mod files;
 mod ids;
 mod labels;
 pub mod moving_in;
@@ -27,13 +28,16 @@ use kinfolio_common::limits::SIGN_IN_BYTES_MAX;
 use kinfolio_http_server::handler::boxed;
 use kinfolio_library::Library;
 
+pub use files::{Form, SendFile, Sending};
 pub use request::{Gate, IsHttps, Refusal};
 
-/// The routes. Each request needs a [`Gate`] and [`IsHttps`] among its extensions.
+/// The routes. Each request needs a [`Gate`], [`IsHttps`] and [`SendFile`] among its extensions.
 pub fn router(library: Library) -> Router {
     Router::new()
         .route("/.well-known/immich", get(boxed(account::well_known)))
         .route("/api/server/{topic}", get(boxed(account::server)))
+        .route("/api/config", get(boxed(account::config)))
+        .route("/api/public/config", get(boxed(account::config)))
         .route(
             "/api/auth/login",
             post(boxed(account::login)).layer(DefaultBodyLimit::max(SIGN_IN_BYTES_MAX)),
@@ -54,9 +58,16 @@ pub fn router(library: Library) -> Router {
         .route("/api/assets/statistics", get(boxed(assets::statistics)))
         .route(
             "/api/assets/{id}",
-            get(boxed(assets::one)).put(boxed(assets::update)),
+            get(boxed(assets::one))
+                .patch(boxed(assets::update))
+                .put(boxed(assets::update)),
         )
         .route("/api/assets/{id}/thumbnail", get(boxed(assets::thumbnail)))
+        .route("/api/assets/{id}/original", get(boxed(files::original)))
+        .route(
+            "/api/assets/{id}/video/playback",
+            get(boxed(files::playback)),
+        )
         .route("/api/search/metadata", post(boxed(assets::search)))
         .route(
             "/api/albums",

@@ -29,7 +29,11 @@ const USERS: [(&str, &str); 3] = [
     ("UsersV1", "UserV1"),
 ];
 const ASSETS: [(&str, &str); 2] = [("AssetsV2", "AssetV2"), ("AssetsV1", "AssetV1")];
-const ALBUMS: [(&str, &str); 2] = [("AlbumsV2", "AlbumV2"), ("AlbumsV1", "AlbumV1")];
+const ALBUMS: [(&str, &str); 3] = [
+    ("AlbumsV3", "AlbumV3"),
+    ("AlbumsV2", "AlbumV2"),
+    ("AlbumsV1", "AlbumV1"),
+];
 /// The app shows no album without an owner.
 const OWNERS: (&str, &str) = ("AlbumUsersV1", "AlbumUserV1");
 const MEMBERS: (&str, &str) = ("AlbumToAssetsV1", "AlbumToAssetV1");
@@ -82,7 +86,7 @@ pub(crate) async fn stream(
             first += &line(kind, 0, &labels::about_album(&user, &name, count));
             albums.push(name);
         }
-        if kind == "AlbumV2" && is_wanted(&OWNERS) {
+        if kind != "AlbumV1" && is_wanted(&OWNERS) {
             for name in &albums {
                 let owner =
                     json!({ "albumId": ids::of_name(name), "userId": user["id"], "role": "owner" });
@@ -133,6 +137,7 @@ fn asset_lines(kind: &str, owner: SenderId, since: u64, page: &Changes) -> Strin
         if page.live_videos.contains(&photo.0.id) {
             asset["visibility"] = json!("hidden");
         }
+        asset["livePhotoVideoId"] = json!(page.video_of.get(&photo.0.id).map(ids::of_asset));
         // The app confirms the last line that it has stored. Only the last line of a page completes its height.
         let is_last = at + 1 == page.photos.len();
         line(kind, if is_last { page.height } else { since }, &asset)

@@ -1,6 +1,6 @@
 //! What a sender may ask: whether a hash is known, and about its own uploads. All devices give the same answers.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kinfolio_access::{Credential, Grant, Scope};
 use kinfolio_catalog::{
@@ -189,6 +189,8 @@ pub struct Changes {
     pub photos: Vec<Hashed>,
     /// Those of the photos that are the video of a Live Photo.
     pub live_videos: BTreeSet<FileHash>,
+    /// For each Live Photo, the SHA-1 of its video.
+    pub video_of: BTreeMap<FileHash, Sha1>,
     /// The height up to which the list is complete.
     pub height: u64,
     /// Whether there are blocks after that height.
@@ -215,19 +217,27 @@ pub async fn changes(library: &Library, sender: SenderId, since: u64) -> Result<
             }
         }
         let mut live_videos = BTreeSet::new();
+        let mut video_of = BTreeMap::new();
         for id in &own {
             let shown = view.files_of_photo(id)?.first().copied().unwrap_or(*id);
             for part in view.parts(&shown)? {
                 if part.role == Role::Video && view.is_from(sender, &part.id)? {
                     live_videos.insert(part.id);
+                    video_of.extend(view.sha1(&part.id)?.map(|sha1| (shown, sha1)));
                 }
             }
         }
-        // A video comes again when its photo has followed it.
+        // A photo and its video both come again when one has followed the other.
+        for photo in video_of.keys() {
+            if !own.contains(photo) && view.is_from(sender, photo)? {
+                own.push(*photo);
+            }
+        }
         own.retain(|id| !live_videos.contains(id));
         own.extend(&live_videos);
         Ok(Changes {
             live_videos,
+            video_of,
             photos: hashed(view, &places, &own)?,
             height: page.height,
             more: page.more,

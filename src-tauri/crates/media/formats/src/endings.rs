@@ -15,6 +15,20 @@ pub const MOVIES: [&str; 23] = [
     "wmv", "flv", "asf", "mod", "tod", "lrv", "insv", "dv", "dif", "vob",
 ];
 
+/// The endings of rarer pictures. They get no sidecar by their stem, and some are kept as plain files.
+pub const RARE_PICTURES: [&str; 30] = [
+    "mpo", "jps", "jif", "jfi", "apng", "dib", "heics", "heifs", "avifs", "jpf", "jpx", "j2c",
+    "psb", "xcf", "kra", "ora", "exr", "hdr", "tga", "pcd", "ari", "arq", "cap", "cin", "dcs",
+    "eip", "gpr", "k25", "mef", "ori",
+];
+/// The same for videos.
+pub const RARE_MOVIES: [&str; 15] = [
+    "3gpp", "3gp2", "3gpp2", "ts", "m2t", "mpe", "m1v", "m2v", "qt", "mqv", "f4v", "divx", "vro",
+    "mxf", "ogv",
+];
+/// Those of the rare endings that other files have more often: TypeScript, and captures of network traffic.
+pub const AMBIGUOUS: [&str; 2] = ["ts", "cap"];
+
 /// Whether a name ends like that of a photo or a video.
 pub fn has_media_name(path: &Path) -> bool {
     path.extension().is_some_and(|ending| {

@@ -13,7 +13,7 @@ use std::{fs, io};
 
 use crate::sidecar_finder::DescribingFiles;
 use kinfolio_formats::details::{Described, LibraryEntry};
-use kinfolio_formats::endings::has_media_name;
+use kinfolio_formats::endings::{AMBIGUOUS, RARE_MOVIES, RARE_PICTURES, has_media_name};
 use kinfolio_formats::messages::PICASA_TOO_LARGE;
 use kinfolio_formats::names::{escaped, escaped_path};
 use kinfolio_formats::sniff;
@@ -29,11 +29,6 @@ use super::scan::Scan;
 use super::walk::{Found, reason};
 use crate::arriving::why_placeholder;
 use crate::messages;
-
-/// The endings of pictures and videos that an import keeps as plain files.
-const OTHER_PICTURES: [&str; 10] = [
-    "xcf", "psb", "kra", "ora", "exr", "hdr", "tga", "pcd", "mxf", "ogv",
-];
 
 /// The result for one file.
 #[derive(Debug)]
@@ -247,8 +242,9 @@ fn is_stored_copy(path: &Path, id: FileHash) -> bool {
 fn may_be_picture(path: &Path, size: u64) -> io::Result<bool> {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     let is_macos_metadata = name.starts_with("._");
-    let is_archive_or_rare_format = archives::has_any_ending(path, &archives::ALL_ENDINGS)
-        || archives::has_any_ending(path, &OTHER_PICTURES);
+    let ends_in = |endings: &[&str]| archives::has_any_ending(path, endings);
+    let is_rare_format = (ends_in(&RARE_PICTURES) || ends_in(&RARE_MOVIES)) && !ends_in(&AMBIGUOUS);
+    let is_archive_or_rare_format = ends_in(&archives::ALL_ENDINGS) || is_rare_format;
     let has_picture_name =
         !is_macos_metadata && (has_media_name(path) || is_archive_or_rare_format);
     Ok(has_picture_name || sniff::sniff(&Source::new(path, size, None).head()?).kind != Kind::File)

@@ -229,7 +229,11 @@ pub(crate) async fn original(
     Ok(response)
 }
 
-pub(super) async fn whole_file(
+/// The original of `photo`, or the range of it that the request's `headers` ask for.
+///
+/// # Errors
+/// No device in reach has it, or it may contain a hidden photo.
+pub async fn whole_file(
     library: &Library,
     photo: &PhotoFile,
     headers: &HeaderMap,

@@ -142,9 +142,12 @@ pub(crate) async fn video(
     converted(&library, id, &headers).await
 }
 
-/// The same for visitors and TVs, whose pages cannot ask how far a conversion is. Safari first asks for two bytes, and
-/// refuses the video unless exactly those come. So that request waits until ranges can be answered.
-pub(super) async fn converted_for_guests(
+/// A converted video for visitors, TVs and apps, which cannot ask how far a conversion is. Safari first asks for two
+/// bytes, and refuses the video unless exactly those come. So that request waits until ranges can be answered.
+///
+/// # Errors
+/// It is no video, no device in reach has it, or it cannot be converted.
+pub async fn converted_for_guests(
     library: &Library,
     id: FileHash,
     headers: &HeaderMap,

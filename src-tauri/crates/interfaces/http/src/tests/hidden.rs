@@ -227,6 +227,7 @@ async fn the_search_for_traces_finds_a_photo_that_is_not_hidden() {
         "GET /dav/{*path}",
         "POST /api/sync/stream",
         "GET /api/assets/{id}",
+        "GET /api/assets/{id}/original",
     ];
     let missed: Vec<_> = reads
         .chain(others.map(str::to_owned))
