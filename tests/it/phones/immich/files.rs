@@ -57,7 +57,7 @@ fn a_phone_gets_back_only_the_originals_that_it_has_sent_and_that_are_neither_hi
     assert_eq!(part.is(206).body, photo[2..10]);
     let beyond = app.ask("GET", &original, &[("range", "bytes=99999999-")], b"");
     assert_eq!(beyond.status, 416);
-    assert_eq!(app.get(&format!("{asset}/video/playback")).status, 400);
+    assert_eq!(app.get(&format!("{asset}/video/playback")).status, 404);
     assert_eq!(other.get(&original).status, 400);
     assert_eq!(node.stranger().get(&original).status, 401);
 
@@ -91,6 +91,16 @@ fn a_phone_gets_back_only_the_originals_that_it_has_sent_and_that_are_neither_hi
     assert_eq!(app.get(&original).status, 400);
 }
 
+/// Files that arrive one by one belong together only if they name the same camera.
+fn naming_its_camera(video: &[u8]) -> Vec<u8> {
+    const MODEL: &[u8] = b"\0\0\0\x18udta\0\0\0\x10\xa9mod\0\x04\0\0Acme";
+    // `moov` begins at byte 24 with its length, which is less than 256.
+    let end = 24 + usize::from(video[27]);
+    let mut named = [&video[..end], MODEL, &video[end..]].concat();
+    named[27] += MODEL.len() as u8;
+    named
+}
+
 #[test]
 fn a_live_photo_names_its_video_whichever_came_first() {
     let home = Household::found();
@@ -98,7 +108,7 @@ fn a_live_photo_names_its_video_whichever_came_first() {
     let app = App::sign_in(&node, &connect(&home, "Phone"));
     for (seed, order) in [(1, [0, 1]), (2, [1, 0])] {
         let [photo, _, video] = with_raw_and_video(&mut Prng::new(seed), seed as u32);
-        let files = [photo, video];
+        let files = [photo, (video.0, naming_its_camera(&video.1))];
         let mut listed = Vec::new();
         for (ending, bytes) in order.map(|at| &files[at]) {
             sent(&app, &format!("IMG_{seed}.{ending}"), bytes);
