@@ -7,6 +7,7 @@
 
 mod absence;
 mod finding;
+mod problems;
 mod state;
 
 use std::collections::BTreeMap;
@@ -100,29 +101,6 @@ struct State {
     troubles: BTreeMap<Work, Trouble>,
     /// The kinds of work whose last round has not found the backup's disk.
     absences: BTreeMap<Work, Absence>,
-}
-
-impl State {
-    /// Sets the problem of `work`. It is logged unless some work has a problem with the same text already.
-    fn set_problem(&mut self, work: Work, trouble: Trouble) {
-        if self
-            .troubles
-            .values()
-            .all(|known| known.text != trouble.text)
-        {
-            tracing::warn!("{trouble}");
-        }
-        self.troubles.insert(work, trouble);
-    }
-
-    /// Returns whether `work` had a problem.
-    fn remove_problem(&mut self, work: Work) -> bool {
-        let had_problem = self.troubles.remove(&work).is_some();
-        if had_problem && self.troubles.is_empty() {
-            tracing::info!(bucket = self.status.backup, "the bucket works again");
-        }
-        had_problem
-    }
 }
 
 impl BackupConnection {
