@@ -1,11 +1,11 @@
-/** Texts for the pages that are built apart from the app, in the browser's language. It must run on a TV of 2019. */
+/** Texts for the pages that are built apart from the app, in the browser's language. It must run on a TV of 2018. */
 import type { Translations } from './files';
 
 /** `files` has the page's texts in all languages, by paths that end like `/de.json`. */
 export function pageTexts<Key extends string>(files: Record<string, Translations>) {
   const languageOf = (tag: string) => tag.toLowerCase().replace(/-.*/, '');
   const textsFor = (tag: string) =>
-    Object.entries(files).find(([path]) => path.endsWith(`/${languageOf(tag)}.json`))?.[1];
+    files[Object.keys(files).find((path) => path.endsWith(`/${languageOf(tag)}.json`)) ?? ''];
   const locale = navigator.languages.find(textsFor) ?? 'en';
   const catalogue = textsFor(locale);
 

@@ -1,4 +1,7 @@
-/** Entry point of the TV's page. It shows a code until a parent has entered that, and then plays what was chosen. */
+/**
+ * Entry point of the TV's page. It shows a code until a parent has entered that, and then plays what was chosen.
+ * `old-browsers.test.ts` checks that all it uses exists in the browser of a TV from 2018.
+ */
 import './tv.css';
 import type { TvStatus } from '../backend/types';
 import type { Translations } from '../i18n/files';
@@ -59,10 +62,14 @@ async function ask() {
   asking = setTimeout(() => void ask(), show ? PLAYING_MS : WAITING_MS);
 }
 
+/** Browsers allow this only after a key or a click. Those before Chromium 71 know it by another name. */
+function fillScreen(page: HTMLElement & { webkitRequestFullscreen?: () => void }) {
+  if (page.requestFullscreen?.()?.catch(() => undefined) === undefined) page.webkitRequestFullscreen?.();
+}
+
 function toggle() {
   if (!show) return;
-  // Browsers allow the full screen only after a key or a click.
-  void document.documentElement.requestFullscreen?.()?.catch(() => undefined);
+  fillScreen(document.documentElement);
   player.toggle();
   element('how').textContent = player.isPaused ? t('paused') : '';
 }
@@ -74,4 +81,5 @@ addEventListener('keydown', ({ key }) => {
 });
 
 document.documentElement.lang = language;
+element('old').remove();
 void ask();
