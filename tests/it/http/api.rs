@@ -553,5 +553,6 @@ fn every_response_has_security_headers() {
         assert!(policy.contains("default-src 'self'"), "{path}: {policy}");
         assert!(policy.contains("object-src 'none'"), "{path}: {policy}");
         assert_eq!(answer.header("x-content-type-options"), "nosniff", "{path}");
+        assert_eq!(answer.header("referrer-policy"), "same-origin", "{path}");
     }
 }

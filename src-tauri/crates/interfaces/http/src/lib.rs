@@ -94,7 +94,8 @@ async fn add_headers(request: Request, next: Next) -> Response {
     };
     default(header::CONTENT_SECURITY_POLICY, kinfolio_web_ui::POLICY);
     default(header::X_CONTENT_TYPE_OPTIONS, "nosniff");
-    default(header::REFERRER_POLICY, "no-referrer");
+    // With `no-referrer`, the browsers of older TVs send `Origin: null`, and the guard refuses their requests.
+    default(header::REFERRER_POLICY, "same-origin");
     default(header::X_FRAME_OPTIONS, "DENY");
     if path.starts_with("/api/") {
         default(header::CACHE_CONTROL, "no-store");
