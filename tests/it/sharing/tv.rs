@@ -91,6 +91,36 @@ fn a_tv_sees_only_what_was_chosen_and_only_for_the_evening() {
 }
 
 #[test]
+fn a_tv_loses_a_caption_that_is_undone() {
+    let (home, node, ids) = household();
+    home.json(["edit", &ids[0], &ids[1], "--caption", "At the lake"]);
+    home.json(["edit", &ids[0], "--caption", "12 Elm Road"]);
+    let tv = Tv::at(&node);
+    let _ = play(&node.client(), &tv.code).is(201);
+    let captions = || {
+        let photos = tv.get("tv").json()["photos"].take();
+        [&ids[0], &ids[1]].map(|id| {
+            let mut all = photos.as_array().unwrap().iter();
+            all.find(|photo| photo["id"] == *id).unwrap()["caption"].clone()
+        })
+    };
+    let is_in_picture = || {
+        let picture = tv.get(&format!("tv/photos/{}", ids[0])).is(200).body;
+        String::from_utf8_lossy(&picture).contains("Elm Road")
+    };
+    assert_eq!(captions(), ["12 Elm Road", "At the lake"]);
+
+    home.run(["undo"]).succeeded();
+    assert_eq!(home.json(["show", &ids[0]])["caption"], "At the lake");
+    assert_eq!(captions(), ["", "At the lake"]);
+    assert!(!is_in_picture());
+
+    // What has left a TV does not return by itself.
+    home.json(["edit", &ids[0], "--caption", "12 Elm Road"]);
+    assert_eq!(captions(), ["", "At the lake"]);
+}
+
+#[test]
 fn a_show_ends_when_it_is_stopped_or_its_phone_is_removed() {
     let (home, node, ids) = household();
     let token = home

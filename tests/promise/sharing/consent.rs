@@ -120,6 +120,19 @@ impl Consent {
         }
     }
 
+    /// A TV has a caption only while the family has the same one, whether that was undone or replaced.
+    fn follow_captions(&mut self, members: &Members) {
+        for record in members.values() {
+            let caption = text(&record["caption"]);
+            for agreed in self.of_photo(record) {
+                agreed.captions.retain(|one| *one == caption);
+                if let Some(due) = agreed.due.as_mut().filter(|due| **due != caption) {
+                    due.clear();
+                }
+            }
+        }
+    }
+
     /// The audience may get less than before, once.
     pub(super) fn allow_less(&mut self) {
         self.photos.values_mut().for_each(|one| one.due = None);
@@ -222,6 +235,9 @@ impl SharingFamily {
         for snapshot in &mut self.snapshots {
             let (members, is_fixed) = (&albums[snapshot.consent.album], snapshot.is_in_cloud());
             snapshot.consent.follow(members, &waiting, is_fixed);
+            if !is_fixed {
+                snapshot.consent.follow_captions(members);
+            }
         }
     }
 

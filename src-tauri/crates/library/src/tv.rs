@@ -288,6 +288,9 @@ impl Show {
     }
 
     /// What is left of some of its photos.
+    ///
+    /// A caption stays only while the family has it too. A link keeps a caption that was replaced, and loses one that
+    /// was undone. But this list is not in the ledger, and cannot tell the two apart.
     async fn left_of(
         &self,
         library: &Library,
@@ -306,11 +309,14 @@ impl Show {
             let members = members.as_deref().map(HashSet::<_>::from_iter);
             let mut left = Vec::new();
             for photo in &photos {
-                if let Some((photo, now)) = view.still_published(photo)?
+                if let Some((mut photo, now)) = view.still_published(photo)?
                     && members
                         .as_ref()
                         .is_none_or(|members| members.contains(&now.id))
                 {
+                    if photo.caption != now.caption {
+                        photo.caption.clear();
+                    }
                     left.push(photo);
                 }
             }
