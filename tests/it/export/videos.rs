@@ -67,6 +67,25 @@ fn a_sent_video_has_the_same_frames_and_rotation_and_the_sound_that_can_be_decod
 }
 
 #[test]
+fn an_iphones_video_is_sent_as_mp4_with_the_same_frames() {
+    let home = Household::found();
+    let original = home.folder("in/IMG_0001.MOV");
+    make(&original, "-pix_fmt yuv420p");
+    import(&home, &original);
+    let node = home.serve();
+    let path = format!("/api/v1/photos/{}/export?format=jpeg", ids(&home, "")[0]);
+    let answer = node.client().get(&path).is(200);
+    assert_eq!(answer.header("content-type"), "video/mp4");
+    let disposition = answer.header("content-disposition");
+    assert!(disposition.ends_with("IMG_0001.mp4"), "{disposition}");
+
+    let sent = home.folder("sent");
+    fs::write(&sent, &answer.body).unwrap();
+    assert_eq!(exiftool(&sent)["FileType"], "MP4");
+    assert!(decoded(&sent, "-f rawvideo") == decoded(&original, "-f rawvideo"));
+}
+
+#[test]
 fn an_hdr_video_is_converted_again_and_has_the_colours_of_its_tile() {
     let home = Household::found();
     for transfer in ["arib-std-b67", "smpte2084"] {

@@ -1,7 +1,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import { getConnection, getExports } from '../app/parts';
-  import { codeOf, isAbort, messageOf } from '../backend/backend';
+  import { codeOf, messageOf } from '../backend/backend';
   import type { Album, FileFormat } from '../backend/types';
   import { AsyncAction } from '../design/async-action.svelte';
   import Icon from '../design/Icon.svelte';
@@ -11,8 +11,10 @@
   import { shownName } from '../organise/shown-name';
   import type { Subject } from '../selection/actions.svelte';
   import Fold from '../settings/Fold.svelte';
-  import { canSend, MAILED_MAX, print } from './hand-over';
+  import { Batches, type Copy } from './batches.svelte';
+  import { canSend, MAILED_MAX, print, sendsMail } from './hand-over';
   import MailOrCopy from './MailOrCopy.svelte';
+  import SentSoFar from './SentSoFar.svelte';
   import SizeChoice from './SizeChoice.svelte';
   import { SIZES, type Size } from './sizes';
 
@@ -39,8 +41,7 @@
   let size = $state<Size>('large');
   let place = $state(false);
   let people = $state(false);
-  /** Copies that took too long for the browser to send them without another click. */
-  let ready = $state.raw<{ of: FileFormat; files: File[] } | null>(null);
+  let batches = $state.raw<Batches | null>(null);
 
   const format = $derived<FileFormat>({
     format: 'jpeg',
@@ -48,12 +49,22 @@
     place,
     people,
   });
+  const copy = $derived.by((): Copy => {
+    const chosen = format;
+    return (id) => backend.exported(id, chosen, leaving.signal);
+  });
+  const sendLabel = $derived.by(() => {
+    if (!batches?.next.length) return t('share.send');
+    return batches.isSplit ? t('share.send.next', { count: batches.next.length }) : t('share.send.now');
+  });
   const pictured = $derived('ids' in subject.which ? subject.which.ids.slice(0, PICTURED_MAX) : []);
   const isFew = $derived(subject.count <= HELD_MAX);
   /** An album that is too large for a message is represented by its best photos. */
   const bestOf = $derived(subject.count > MAILED_MAX && !connection.isAway ? album?.name : undefined);
   const isSendable = $derived(isFew || bestOf !== undefined);
   const isMailable = $derived((subject.count <= MAILED_MAX || bestOf !== undefined) && !connection.isAway);
+  const offersSend = $derived(isSendable && canSend());
+  const offersMail = $derived(isMailable && !sendsMail(backend));
 
   onDestroy(() => leaving.abort());
 
@@ -65,15 +76,11 @@
     return photos.map(({ id }) => id);
   }
 
-  async function copies(
-    ids: string[],
-    kinds?: readonly string[],
-    size?: Pick<FileFormat, 'size'>,
-  ): Promise<File[]> {
+  async function pictures(ids: string[], size?: Pick<FileFormat, 'size'>): Promise<[File, ...File[]]> {
     const files: File[] = [];
     for (const id of ids) {
       // The copy on a phone has only pictures.
-      if (kinds && !connection.isAway && !kinds.includes((await backend.photo(id)).kind)) continue;
+      if (!connection.isAway && !['photo', 'raw'].includes((await backend.photo(id)).kind)) continue;
       try {
         files.push(await backend.exported(id, { ...format, ...size }, leaving.signal));
       } catch (error) {
@@ -81,26 +88,20 @@
         if (codeOf(error) !== 'needs_pc') throw error;
       }
     }
-    if (files.length === 0 && connection.isAway) throw new Error(t('offline.needs.pc'));
-    return files;
-  }
-
-  async function pictures(ids: string[], size?: Pick<FileFormat, 'size'>): Promise<[File, ...File[]]> {
-    const [first, ...rest] = await copies(ids, ['photo', 'raw'], size);
-    if (!first) throw new Error(t('share.no.picture'));
+    const [first, ...rest] = files;
+    if (!first) throw new Error(t(connection.isAway ? 'offline.needs.pc' : 'share.no.picture'));
     return [first, ...rest];
   }
 
   async function send() {
-    const isPrepared = ready?.of === format;
-    if (!ready || !isPrepared) ready = { of: format, files: await copies(await forMessage()) };
-    try {
-      await navigator.share({ files: ready.files });
-      onclose();
-    } catch (error) {
-      const needsClick = !isPrepared && error instanceof DOMException && error.name === 'NotAllowedError';
-      if (!needsClick && !isAbort(error)) throw error;
+    if (!batches) {
+      const ids = await forMessage();
+      // The dialog says why the photos could not be listed.
+      if (ids.length === 0) return;
+      batches = new Batches(ids);
     }
+    await batches.send(copy);
+    if (batches.sent === batches.count) onclose();
   }
 
   const act = (what: () => Promise<void>) =>
@@ -135,14 +136,20 @@
   {#if bestOf !== undefined}
     <p class="soft" data-testid="share-best">{t('share.best', { count: MAILED_MAX })}</p>
   {/if}
+  {#if batches}<SentSoFar {batches} />{/if}
   <fieldset disabled={acting.busy}>
-    {#if isSendable && canSend()}
-      <button class="button primary send" data-testid="share-send" onclick={() => act(send)}>
-        <Icon name="share" size={18} />{t(ready?.of === format ? 'share.send.now' : 'share.send')}
+    {#if offersSend && !batches?.isOver}
+      <button
+        class={['button', !offersMail && 'primary send']}
+        data-testid="share-send"
+        onclick={() => act(send)}
+      >
+        <Icon name="share" size={18} />{sendLabel}
       </button>
     {/if}
     {#if isMailable}
       <MailOrCopy
+        {offersMail}
         subject={album ? shownName(album.name) : t('share.mail.subject')}
         count={subject.count}
         pictures={async (size) => pictures(await forMessage(), size)}
@@ -153,7 +160,7 @@
     {#if subject.count === 1 || !connection.isAway}
       <button
         class="button"
-        class:primary={canSend() ? !isSendable : !isMailable}
+        class:primary={!offersSend && !offersMail}
         data-testid="share-save"
         onclick={() => onsave(format)}
       >

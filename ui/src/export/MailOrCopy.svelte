@@ -3,11 +3,12 @@
   import type { FileFormat } from '../backend/types';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
-  import { canCopy, canSend, copyPicture, copyPictures, mail } from './hand-over';
+  import { canCopy, copyPicture, copyPictures, mail } from './hand-over';
 
   interface Props {
     subject: string;
     count: number;
+    offersMail: boolean;
     /** The copies of the photos, without videos. Without `size`, they have the size that was chosen. */
     pictures: (size?: Pick<FileFormat, 'size'>) => Promise<[File, ...File[]]>;
     /** Runs a step, and shows its progress and its error. */
@@ -15,7 +16,7 @@
     ondone: () => void;
   }
 
-  const { subject, count, pictures, act, ondone }: Props = $props();
+  const { subject, count, offersMail, pictures, act, ondone }: Props = $props();
   const { backend } = getConnection();
   const notices = getNotices();
 
@@ -42,8 +43,7 @@
   }
 </script>
 
-<!-- A phone has its mail app among those that it sends photos with. -->
-{#if !canSend()}
+{#if offersMail}
   <button class="button primary" data-testid="share-mail" onclick={() => act(send)}>
     <Icon name="mail" size={18} />{t('share.mail')}
   </button>

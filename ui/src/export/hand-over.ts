@@ -1,5 +1,6 @@
 /** Passes JPEG copies to the clipboard, the printer, or another app. */
 import type { Backend } from '../backend/backend';
+import { touch } from '../design/screen';
 import { save } from './download';
 import { asHtml, draftWith } from './mail';
 
@@ -33,6 +34,12 @@ export function canSend(): boolean {
     navigator.canShare({ files: [new File([], 'photo.jpg', { type: 'image/jpeg' })] })
   );
 }
+
+/**
+ * Whether that list takes the place of an e-mail draft. A phone has its mail app there, and cannot open a draft.
+ * Windows and macOS have such a list too, but it often lacks the mail program.
+ */
+export const sendsMail = (backend: Backend): boolean => !backend.desktop && touch.current && canSend();
 
 /** Prints each picture on a page of its own. They stay in the page for a while, because `print` may return early. */
 export async function print(pictures: readonly Blob[]): Promise<void> {

@@ -140,7 +140,7 @@ pub(crate) async fn cleaned(
         );
         Content::Drawn(Box::new(drawn))
     } else {
-        Content::Video(clean_video_copy(exporter, &mut photo, keeps).await?)
+        Content::Video(clean_video_copy(exporter, &mut photo, purpose).await?)
     };
     Ok(PhotoCopy {
         photo,
@@ -166,11 +166,11 @@ fn leaves_as_is(photo: &PhotoFile, keeps: Keeps) -> Result<bool> {
 }
 
 /// Rewrites a video into a temporary file without its metadata, and updates `photo` to describe that file. The copy
-/// keeps the date, and the position if `keeps` allows it.
+/// keeps the date, and the position if the purpose allows it.
 async fn clean_video_copy(
     exporter: &Exporter,
     photo: &mut PhotoFile,
-    keeps: Keeps,
+    purpose: Purpose,
 ) -> Result<TempPath> {
     let _slot = VIDEO_SLOTS.acquire().await;
     exporter.files.fetch_original(photo).await?;
@@ -181,9 +181,10 @@ async fn clean_video_copy(
         .blocking(move || scratch_file(&scratch, size))
         .await?;
     let container = Container {
-        is_quicktime: has_ending(&photo.name, &["mov"]),
+        // Chrome passes no QuickTime file on to another app, so an iPhone's video is sent as MP4.
+        is_quicktime: has_ending(&photo.name, &["mov"]) && !matches!(purpose, Purpose::Send(_)),
         taken: taken(photo),
-        position: photo.position.filter(|_| keeps.place),
+        position: photo.position.filter(|_| purpose.keeps().place),
     };
     let written = clean_video::write(
         &exporter.stores().originals.path(&photo.id),
@@ -203,12 +204,11 @@ async fn clean_video_copy(
         FfmpegError::Store(error) => ExportError::VideoNotCopied(error.to_string()),
     })?;
     let size = tokio::fs::metadata(&file).await.doing("read", &file)?.len();
-    let mime = if container.is_quicktime {
-        "video/quicktime"
+    if container.is_quicktime {
+        describe_copy(photo, &["mov"], "video/quicktime", size);
     } else {
-        "video/mp4"
-    };
-    describe_copy(photo, &["mp4", "m4v", "mov"], mime, size);
+        describe_copy(photo, &["mp4", "m4v"], "video/mp4", size);
+    }
     Ok(file)
 }
 
