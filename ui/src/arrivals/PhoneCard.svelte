@@ -68,6 +68,7 @@
     onclose={() => (removing = false)}
   >
     <p>{t('phones.revoke.lead')}</p>
+    {#if phone.family}<p>{t('phones.revoke.stored')}</p>{/if}
     <OlderDevices />
     {#if albums.length > 0}
       <p>{t('phones.revoke.links', { albums: texts.list(albums, 'conjunction') })}</p>

@@ -131,6 +131,21 @@ describe('adding a device', () => {
     expect(await faults()).toEqual([]);
   });
 
+  it.each([true, false])(
+    'says before removing a phone whether a lost one keeps photos: %s',
+    async (family) => {
+      const backend = scriptedBackend();
+      const phone = { name: 'Kitchen', state: 'committed', family } as const;
+      backend.arrivals.phones.mockResolvedValue({ ...PHONES, phones: [phone] });
+      (await open(backend)).browsing.show({ name: 'household' });
+      await click('phone-menu');
+      await click('phones-revoke');
+      const said = (await screen.findByTestId('phone-revoke')).textContent;
+      expect(said).toContain('It can no longer reach your computers.');
+      expect(said.includes('A lost phone keeps its stored photos')).toBe(family);
+    },
+  );
+
   it('says what to do if the name of a phone is taken', async () => {
     const backend = scriptedBackend();
     backend.arrivals.phones.mockResolvedValue(PHONES);

@@ -80,6 +80,11 @@ pub(crate) async fn run(api: &Api, args: &PhonesArgs, output: &Output) -> Result
             super::older_devices::warn_of_access(api).await;
             let mut phones = before.iter().flat_map(|all| &all.phones);
             let phone = phones.find(|phone| phone.name == *name);
+            if phone.is_some_and(|phone| phone.family) {
+                print_error(
+                    "kinfolio: a lost phone keeps the photos that are stored on it: lock or erase it from afar",
+                );
+            }
             if phone.is_some_and(|phone| phone.cloud_links > 0) {
                 print_error(
                     "kinfolio: its links in the cloud end when their files are deleted: see `kinfolio links`",
