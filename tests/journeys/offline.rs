@@ -1,5 +1,7 @@
 //! A phone that keeps its photos, with every PC off.
 
+mod new_certificate;
+
 use std::fs;
 use std::path::Path;
 
@@ -101,6 +103,11 @@ impl Phone {
         })
     }
 
+    fn go_on_after_warning(&self) -> Result<(), Failure> {
+        self.page.click(&self.page.wait("#details-button")?)?;
+        self.page.click(&self.page.wait("#proceed-link")?)
+    }
+
     fn look(&self, name: &str) -> Result<(), Failure> {
         let theme = if self.preferences.dark {
             "dark"
@@ -188,8 +195,7 @@ fn keep_and_drop(preferences: Preferences) -> Result<(), Failure> {
     let code = Phone::connect(&home);
     house::settle();
     phone.open(&code)?;
-    phone.page.click(&phone.page.wait("#details-button")?)?;
-    phone.page.click(&phone.page.wait("#proceed-link")?)?;
+    phone.go_on_after_warning()?;
     until_drawn(&phone.page)?;
     phone.page.wait(&named("offline-offer"))?;
     phone.look("offer")?;

@@ -36,6 +36,7 @@ import Root from './Root.svelte';
 import { codeOf, messageOf, type Backend } from './backend/backend';
 import { WebBackend } from './backend/web';
 import { loadTexts, t, texts } from './i18n/i18n';
+import { addressOfPage, checkTrust, isConnecting } from './offline/connecting';
 import { SCRIPT } from './timeline/marks';
 import Unloaded from './Unloaded.svelte';
 
@@ -51,6 +52,10 @@ async function chooseBackend(): Promise<Backend> {
 async function start(target: HTMLElement): Promise<void> {
   document.documentElement.lang = texts.language;
   try {
+    if (isConnecting()) {
+      await checkTrust();
+      return location.replace(addressOfPage({ connects: false }));
+    }
     const [backend] = await Promise.all([chooseBackend(), loadTexts()]);
     const refused = await signInByAddress(backend);
     const app = new App(backend);

@@ -133,6 +133,40 @@ fn system_beyond_loopback_only_the_admin_token_works_without_tls() {
     );
 }
 
+/// A browser's exception is for one certificate, so it fails at the second connection of the check.
+#[test]
+fn system_the_check_of_trust_shows_a_new_certificate_to_one_connection() {
+    let home = Household::found();
+    let node = home.serve();
+    let root = home.folder("root.crt");
+    fs::write(&root, node.client().get("/kinfolio-ca.crt").is(200).body).unwrap();
+    let ask = |method: &str, path: &str| {
+        let mut curl = curl(&root);
+        curl.args(["--oauth2-bearer", node.token(), "--request", method])
+            .args(["--write-out", "%{certs}"])
+            .arg(format!("https://{}{path}", node.api()));
+        let printed = ran(&mut curl).succeeded().stdout;
+        let (answer, certificate) = printed.split_once("BEGIN CERTIFICATE").unwrap();
+        (answer.to_owned(), certificate.to_owned())
+    };
+    let check = || ask("POST", "/api/v1/certificate-check");
+    let (_, usual) = ask("GET", "/healthz");
+
+    let (answer, certificate) = check();
+    assert!(answer.contains(r#"{"repeat":true}"#), "{answer}");
+    assert!(answer.contains("connection: close"), "{answer}");
+    assert_eq!(certificate, usual);
+    let (answer, certificate) = check();
+    assert!(answer.contains(r#"{"repeat":false}"#), "{answer}");
+    assert_ne!(certificate, usual);
+    assert_eq!(ask("GET", "/healthz").1, usual);
+
+    let without_tls = node
+        .client()
+        .ask("POST", "/api/v1/certificate-check", &[], b"");
+    assert_eq!(without_tls.json()["repeat"], false);
+}
+
 #[test]
 fn system_a_given_certificate_is_checked_and_can_be_renewed_without_a_restart() {
     let home = Household::found();

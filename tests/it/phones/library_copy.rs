@@ -129,3 +129,33 @@ fn a_phone_learns_which_of_its_photos_are_safe() {
         )
     );
 }
+
+#[test]
+fn a_phone_learns_that_a_photo_is_in_the_trash_or_purged() {
+    let home = Household::found();
+    let node = home.serve();
+    let phone = Client::new(node.api(), Some(&connect(&home, "Kitchen")));
+    let [imported, trashed, purged, hidden] = [1, 2, 3, 4]
+        .map(|number| upload(&node.client(), &format!("{number}.jpg"), &gradient(number)));
+    home.json(["edit", &purged, "--trash", "on"]);
+    home.run(["purge", &purged, "--last-copy", &purged, "--yes"])
+        .succeeded();
+    home.json(["edit", &trashed, "--trash", "on"]);
+    home.json(["edit", &hidden, "--hide", "on"]);
+    for number in [2, 3, 5] {
+        let path = format!("/dav/Inbox/{number}.jpg");
+        let _ = phone.ask("PUT", &path, &[], &gradient(number)).is(201);
+    }
+    let own = hex::encode(Sha256::digest(gradient(5)));
+
+    let asked = json!({ "ids": [own, imported, trashed, purged, hidden] });
+    assert_eq!(
+        phone.send("POST", "/api/v1/phone/safety", &asked).json(),
+        json!({
+            "safe": [false, false, false, false, false],
+            "states": ["waiting", "waiting", "trashed", "purged", "unknown"],
+            "counted": [true, false, false, false, false],
+        })
+    );
+    assert_eq!(phone.get("/api/v1/phone/safety").json()["waiting"], 1);
+}

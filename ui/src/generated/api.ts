@@ -378,6 +378,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/certificate-check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Checks whether the client trusts the household's root certificate
+         * @description Send it again while the answer says `repeat`. The client's next connection gets a new certificate, which a browser
+         *     refuses if it only has an exception for the usual one. The request then fails.
+         */
+        post: operations["check_certificate"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/changes": {
         parameters: {
             query?: never;
@@ -3763,6 +3784,11 @@ export interface components {
             /** @description The paths of their `DCIM` folders. */
             cards: string[];
         };
+        /** @description One step of the check whether a client trusts the household's root certificate. */
+        CertificateCheck: {
+            /** @description Whether to send the request again. If not, the client trusts the root, or this connection does not rely on it. */
+            repeat: boolean;
+        };
         /** @description A change of one or more photos; absent fields stay unchanged. */
         ChangeBody: {
             /** @description Only in answers: whether the change accepted or dismissed a proposal. An accepted date or place is a guess. */
@@ -6936,8 +6962,12 @@ export interface components {
         };
         /** @description The answer for each id. */
         SafePhotos: {
+            /** @description Whether `GET /phone/safety` counts that photo among the uploads of this token. */
+            counted: boolean[];
             /** @description Whether the household has that photo outside the trash, and it is safe. */
             safe: boolean[];
+            /** @description The same with the reason why a photo is not safe. */
+            states: components["schemas"]["SentStateBody"][];
         };
         /** @description How many of the photos outside the trash are safe. Files that belong together count once, as the least safe of them. */
         SafetyBody: {
@@ -7105,6 +7135,11 @@ export interface components {
             /** @description All that have photos. */
             senders: components["schemas"]["SenderBody"][];
         };
+        /**
+         * @description What has become of a file that a phone has sent.
+         * @enum {string}
+         */
+        SentStateBody: "safe" | "waiting" | "trashed" | "purged" | "unknown";
         /** @description A sentence of the status line, with its values. */
         Sentence: {
             /**
@@ -8046,6 +8081,7 @@ export type BucketBody = components['schemas']['BucketBody'];
 export type Cameras = components['schemas']['Cameras'];
 export type CardName = components['schemas']['CardName'];
 export type Cards = components['schemas']['Cards'];
+export type CertificateCheck = components['schemas']['CertificateCheck'];
 export type ChangeBody = components['schemas']['ChangeBody'];
 export type ChangesBody = components['schemas']['ChangesBody'];
 export type ChannelsBody = components['schemas']['ChannelsBody'];
@@ -8274,6 +8310,7 @@ export type Searches = components['schemas']['Searches'];
 export type SenderBody = components['schemas']['SenderBody'];
 export type SenderKindBody = components['schemas']['SenderKindBody'];
 export type Senders = components['schemas']['Senders'];
+export type SentStateBody = components['schemas']['SentStateBody'];
 export type Sentence = components['schemas']['Sentence'];
 export type SentenceId = components['schemas']['SentenceId'];
 export type SessionBody = components['schemas']['SessionBody'];
@@ -9107,6 +9144,33 @@ export interface operations {
             403: components["responses"]["Problem"];
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    check_certificate: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CertificateCheck"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
             default: components["responses"]["Problem"];
         };
     };

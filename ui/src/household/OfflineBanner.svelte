@@ -2,6 +2,7 @@
   import { getConnection } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
+  import ConnectButton from '../offline/ConnectButton.svelte';
 
   const connection = getConnection();
 </script>
@@ -24,6 +25,7 @@
     >
   {/each}
   <button class="again" onclick={() => void connection.check()}>{t('app.retry')}</button>
+  {#if !connection.backend.desktop}<ConnectButton />{/if}
 </div>
 
 <style>

@@ -2,6 +2,7 @@
   import { getConnection } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
+  import ConnectButton from './ConnectButton.svelte';
 
   const { offline, phone } = getConnection();
 
@@ -27,6 +28,7 @@
       {t('offline.other', { device: texts.isolated(other.device ?? other.url) })}
     </button>
   {/if}
+  <ConnectButton />
 </footer>
 
 <style>

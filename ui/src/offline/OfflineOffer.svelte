@@ -1,18 +1,19 @@
 <script lang="ts">
   import { KEEP_PAGE } from '../access/family-phone.svelte';
+  import { getConnection } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t } from '../i18n/i18n';
-  import { read, write } from '../settings/stored';
+  import { needsHomeScreen, readDeclined, writeDeclined } from './registration';
 
-  const DECLINED_KEY = 'kinfolio.offline.declined';
+  const { offline } = getConnection();
 
-  let isDeclined = $state(read(DECLINED_KEY, false));
+  let isDeclined = $state(readDeclined());
 </script>
 
-<!-- On a family member's phone that does not trust the household's certificate yet. -->
-{#if !isDeclined}
+<!-- On a family member's phone that does not trust the household's certificate yet, or that still needs its icon. -->
+{#if !isDeclined && (offline.isRefused || (offline.asOf !== null && needsHomeScreen()))}
   <div data-testid="offline-offer">
-    <p>{t('offline.offer')}</p>
+    <p>{t(offline.isRefused ? 'offline.offer' : 'offline.offer.icon')}</p>
     <button class="button" data-testid="offline-offer-go" onclick={() => location.assign(KEEP_PAGE)}>
       {t('offline.set.up')}
     </button>
@@ -20,7 +21,7 @@
       class="icon-button"
       data-testid="offline-offer-close"
       aria-label={t('app.close')}
-      onclick={() => write(DECLINED_KEY, (isDeclined = true))}><Icon name="close" size={18} /></button
+      onclick={() => writeDeclined((isDeclined = true))}><Icon name="close" size={18} /></button
     >
   </div>
 {/if}

@@ -125,6 +125,14 @@ describe('the service worker of an updated PC', () => {
     expect((await readContents())?.tag).toBe('"old"');
   });
 
+  it('leaves a page for connecting to the browser, so that it can warn of a certificate', async () => {
+    const send = await startWorker();
+    const answering = send('fetch', new Request('/?connect'));
+    await send('activate');
+    expect(await Promise.race([answering, 'no answer'])).toBe('no answer');
+    expect(asked).toEqual([]);
+  });
+
   it('leaves the stored app whole if the PC is switched off during the installation', async () => {
     answers = { '/': () => new Response('the new page') };
     const send = await startWorker();

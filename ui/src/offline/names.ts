@@ -15,6 +15,9 @@ export const PICTURES_CACHES = [...'0123456789abcdef'].map((digit) => PICTURES_C
 /** A parameter of a preview's address that only the service worker knows. It then never asks a PC. */
 export const ONLY_STORED = 'stored';
 
+/** A parameter of a page's address. The service worker leaves that page to the browser. `connecting.ts` says why. */
+export const CONNECT = 'connect';
+
 export const WORKER_PATH = '/worker.js';
 
 export const isOfPhoto = (path: string): boolean => path.startsWith(PHOTOS_PATH);

@@ -11,6 +11,7 @@ import { previews } from '../backend/previews.svelte';
 import type { Row, Timeline } from '../backend/types';
 import { t } from '../i18n/i18n';
 import { askChanges, askIndex, askShownIds, askTimeline, Refused, type Changes } from './asking';
+import { checkTrust } from './connecting';
 import { readContents, readProgress, type Contents, type Progress } from './lists';
 import { isStorageFull } from './pictures';
 import { answerFromCopy, rowFromCopy } from './reading';
@@ -155,6 +156,7 @@ export class Offline {
     if (change.keeps === false) return this.end(() => deleteCopyAndChoices(false));
     this.choices = { ...this.choices, ...change };
     writeChoices(this.choices);
+    if (change.keeps) await checkTrust();
     await this.start(this.isOfFamily);
   }
 

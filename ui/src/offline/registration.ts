@@ -4,6 +4,8 @@ import { CACHE_PREFIX, WORKER_PATH } from './names';
 
 const CHOICES_KEY = 'kinfolio.offline';
 const AS_OF_KEY = 'kinfolio.offline.as-of';
+const DISTRUST_KEY = 'kinfolio.offline.distrust';
+const DECLINED_KEY = 'kinfolio.offline.declined';
 
 /** What the person has chosen for this browser. */
 export interface Choices {
@@ -24,15 +26,29 @@ export const writeChoices = (choices: Choices): void => write(CHOICES_KEY, choic
 export const readAsOf = (): number | null => read(AS_OF_KEY, null);
 export const writeAsOf = (ms: number | null): void => write(AS_OF_KEY, ms);
 
+/** Notes whether the browser has failed the last check of its trust in the household's certificate. */
+export const writeDistrust = (hasFailed: boolean): void => write(DISTRUST_KEY, hasFailed);
+
+/** Whether the person has closed the offer to keep photos. */
+export const readDeclined = (): boolean => read(DECLINED_KEY, false);
+export const writeDeclined = (isDeclined: boolean): void => write(DECLINED_KEY, isDeclined);
+
+/**
+ * Whether this is a tab on an iPhone or iPad. Safari deletes what a site has stored after seven days without a visit,
+ * unless the site is on the home screen. Only Apple's browsers have `standalone`.
+ */
+export const needsHomeScreen = (): boolean =>
+  'standalone' in navigator && navigator.standalone === false && navigator.maxTouchPoints > 0;
+
 /** Browsers offer service workers only on secure pages. */
 export const hasWorkers = (): boolean => 'serviceWorker' in navigator && 'caches' in globalThis;
 
 /**
- * Installs the worker, or looks for a new version of it. Returns false if the browser refuses. It does so after its
- * warning about the certificate was only clicked away, so this is also the test whether the certificate is trusted.
+ * Installs the worker, or looks for a new version of it. Returns false if the browser refuses, or does not trust the
+ * certificate. Chrome refuses by itself after its warning was only clicked away, but Firefox does not.
  */
 export async function installWorker(): Promise<boolean> {
-  if (!hasWorkers()) return false;
+  if (!hasWorkers() || read(DISTRUST_KEY, false)) return false;
   try {
     const registration = await navigator.serviceWorker.register(WORKER_PATH);
     if (registration.active) registration.update().catch(() => undefined);

@@ -5,7 +5,7 @@
  * The build writes the list of files into this script. So a PC with another version has another script, and the
  * browser installs that.
  */
-import { APP_CACHE_PREFIX, isOfPhoto, ONLY_STORED, storedPicture } from './names';
+import { APP_CACHE_PREFIX, CONNECT, isOfPhoto, ONLY_STORED, storedPicture } from './names';
 
 declare const KINFOLIO_APP: { hash: string; files: string[] };
 
@@ -34,6 +34,8 @@ self.addEventListener('fetch', (event) => {
   const { request } = event;
   const url = new URL(request.url);
   if (request.method !== 'GET' || url.origin !== location.origin) return;
+  // A browser shows its warning about a certificate only for a request that it sends itself.
+  if (url.searchParams.has(CONNECT)) return;
   if (files.includes(url.pathname)) event.respondWith(appFile(url.pathname, request));
   else if (isOfPhoto(url.pathname) && request.mode !== 'navigate') event.respondWith(ofPhoto(url, request));
 });

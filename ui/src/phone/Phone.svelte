@@ -1,6 +1,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import Icon from '../design/Icon.svelte';
+  import { connectAgain } from '../offline/connecting';
   import { readAsOf } from '../offline/registration';
   import Apps from './Apps.svelte';
   import Safety from './Safety.svelte';
@@ -17,15 +18,18 @@
   const { sending, guides }: Props = $props();
 
   const { items, phase } = $derived(sending);
-  const count = (...states: Item['state'][]) => items.filter(({ state }) => states.includes(state)).length;
+  const count = (...results: Item['result'][]) =>
+    items.filter(({ result }) => results.includes(result)).length;
   const counts = $derived({
     sent: count('sent'),
     known: count('known'),
+    trashed: count('trashed'),
+    purged: count('purged'),
     failed: count('empty', 'other', 'large', 'full', 'refused'),
   });
   const done = $derived(items.length - count('waiting', 'sending'));
   const summary = $derived(
-    (['sent', 'known', 'failed'] as const)
+    (['sent', 'known', 'trashed', 'purged', 'failed'] as const)
       .filter((what) => counts[what] > 0)
       .map((what) => t(what, { count: counts[what] })),
   );
@@ -116,6 +120,10 @@
   {#if sending.isOffline}
     <div role="alert" data-testid="phone-offline">
       <p class="fault">{t('offline')}</p>
+      <p class="soft">{t('offline.certificate')}</p>
+      <button class="button" data-testid="phone-reconnect" onclick={connectAgain}
+        >{t('offline.connect')}</button
+      >
       {#if others.length > 0}
         <p class="soft">{t('others')}</p>
         {#each others as { url, device } (url)}<a
@@ -162,13 +170,14 @@
         <span class="name" dir="auto">{item.file.name}</span>
         {#if item.state === 'sending'}
           <progress value={item.offset} max={item.file.size} aria-label={item.file.name}></progress>
-        {:else if item.isSafe !== null}
-          <span class="soft" data-testid="phone-item-safe" data-safe={item.isSafe}
-            >{t(`state.${item.state}`)} · {t(item.isSafe ? 'state.safe' : 'state.not.safe')}</span
+        {:else if item.fate === 'safe' || item.fate === 'waiting'}
+          {@const isSafe = item.fate === 'safe'}
+          <span class="soft" data-testid="phone-item-safe" data-safe={isSafe}
+            >{t(`state.${item.state}`)} · {t(isSafe ? 'state.safe' : 'state.not.safe')}</span
           >
         {:else}
-          <span class={['sent', 'known', 'waiting'].includes(item.state) ? 'soft' : 'fault'}
-            >{t(`state.${item.state}`)}</span
+          <span class={['sent', 'known', 'waiting'].includes(item.result) ? 'soft' : 'fault'}
+            >{t(`state.${item.result}`)}</span
           >
         {/if}
       </li>
@@ -197,7 +206,8 @@
     color: var(--ink-soft);
   }
 
-  .choose {
+  .choose,
+  [role='alert'] {
     display: grid;
     gap: var(--space-2);
   }

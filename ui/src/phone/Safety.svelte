@@ -6,13 +6,11 @@
 
   const { safety, items }: { safety: OwnSafety; items: readonly Item[] } = $props();
 
-  /** The PC counts only what this phone has added. A file that was there already, or was refused, may not be safe either. */
-  const more = $derived(
-    items
-      .filter(({ state, isSafe }) => state !== 'sent' && !isSafe)
-      .map(({ file }) => file.name)
-      .filter((name) => !safety.waiting_names.includes(name)),
-  );
+  /** The PC counts only what this phone has added. A file that was there already may not be safe either. */
+  const more = $derived.by(() => {
+    const others = items.filter(({ fate, isCounted }) => fate === 'waiting' && !isCounted);
+    return [...new Map(others.map(({ id, file }) => [id, file.name])).values()];
+  });
   const { safe } = $derived(safety);
   const waiting = $derived(safety.waiting + more.length);
   const names = $derived([...more, ...safety.waiting_names]);

@@ -1,7 +1,8 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import Icon from '../design/Icon.svelte';
-  import { installWorker } from '../offline/registration';
+  import { checkTrust } from '../offline/connecting';
+  import { installWorker, needsHomeScreen } from '../offline/registration';
   import Certificate from './Certificate.svelte';
   import StepPicture from './StepPicture.svelte';
   import { t } from './texts';
@@ -19,7 +20,7 @@
   onMount(() => {
     let isShown = true;
     async function check() {
-      isTrusted = await installWorker();
+      isTrusted = !document.hidden && (await checkTrust()) === true && (await installWorker());
       if (isShown && !isTrusted) setTimeout(() => isShown && void check(), CHECK_EVERY_MS);
     }
     void check();
@@ -27,15 +28,30 @@
   });
 </script>
 
-<!-- The one step that a phone needs before it can keep photos: trusting the household's certificate. -->
+{#snippet icon(of: typeof system)}
+  <StepPicture title={t(`trust.${of}.icon.screen`)} line={t(`trust.${of}.icon.line`)} />
+{/snippet}
+
+<!-- What a phone needs before it can keep photos: the household's certificate, and on an iPhone an icon. -->
 <div class="guide" data-testid="trust-guide" data-trusted={isTrusted}>
   {#if isTrusted}
-    <h1><Icon name="check" size={24} />{t('trust.done')}</h1>
-    <p>{t('trust.done.how')}</p>
-    <div class="step">
-      <p>{t(`trust.${system}.icon`)}</p>
-      <StepPicture title={t(`trust.${system}.icon.screen`)} line={t(`trust.${system}.icon.line`)} />
-    </div>
+    {#if needsHomeScreen()}
+      <h1>{t('trust.last')}</h1>
+      <p>{t('trust.last.why')}</p>
+      <div class="step">
+        <p>{t('trust.iphone.icon')}</p>
+        {@render icon('iphone')}
+      </div>
+    {:else}
+      <h1><Icon name="check" size={24} />{t('trust.done')}</h1>
+      <p>{t('trust.done.how')}</p>
+      {#if system === 'android'}
+        <div class="step">
+          <p>{t('trust.android.icon')}</p>
+          {@render icon('android')}
+        </div>
+      {/if}
+    {/if}
     <a class="button primary" href="/" data-testid="trust-done">{t('library')}</a>
   {:else}
     <h1>{t('trust')}</h1>
@@ -62,7 +78,14 @@
           />
         </li>
       {/each}
+      {#if system === 'iphone'}
+        <li class="step">
+          <p><strong>{STEPS.length + 1}.</strong> {t('trust.iphone.icon')}</p>
+          {@render icon('iphone')}
+        </li>
+      {/if}
     </ol>
+    {#if navigator.userAgent.includes('Firefox/')}<p class="soft">{t('trust.firefox')}</p>{/if}
     <p class="waiting" role="status"><Icon name="clock" size={18} />{t('trust.waiting')}</p>
   {/if}
 </div>

@@ -23,12 +23,19 @@ export class Item {
   offset = $state(0);
   /** The photo that the household has for it. */
   id: string | null = null;
-  /** Null until a PC has said it. */
-  isSafe = $state<boolean | null>(null);
+  /** What has become of that photo. A PC says nothing about a hidden one. */
+  fate = $state<SafePhotos['states'][number]>('unknown');
+  /** Whether the PC counts it among the photos that this phone has added. */
+  isCounted = $state(false);
   readonly file: File;
 
   constructor(file: File) {
     this.file = file;
+  }
+
+  /** Its state, unless its photo is deleted. Sending a file again does not bring that back. */
+  get result(): Item['state'] | 'trashed' | 'purged' {
+    return this.fate === 'trashed' || this.fate === 'purged' ? this.fate : this.state;
   }
 }
 
@@ -98,14 +105,8 @@ export class Sending {
     if (this.isAskingSafety) return;
     this.isAskingSafety = true;
     const there = this.items.filter(({ id }) => id !== null);
-    for (let from = 0; from < there.length; from += ASKED_IDS_MAX) {
-      const items = there.slice(from, from + ASKED_IDS_MAX);
-      const answer = await this.ask<SafePhotos>(
-        'safety',
-        items.map(({ id }) => id),
-      );
-      items.forEach((item, at) => (item.isSafe = answer?.safe[at] ?? null));
-    }
+    for (let from = 0; from < there.length; from += ASKED_IDS_MAX)
+      await this.askFates(there.slice(from, from + ASKED_IDS_MAX));
     const safety = await this.ask<OwnSafety>('safety');
     // More photos may have been chosen meanwhile, which this answer does not count.
     this.safety =
@@ -113,12 +114,26 @@ export class Sending {
     this.isAskingSafety = false;
   }
 
+  private async askFates(items: readonly Item[]): Promise<void> {
+    const answer = await this.ask<Partial<SafePhotos>>(
+      'safety',
+      items.map(({ id }) => id),
+    );
+    items.forEach((item, at) => {
+      // The PC that answers may have an older version, which says only whether a photo is safe.
+      item.fate = answer?.states?.[at] ?? (answer?.safe?.[at] ? 'safe' : 'waiting');
+      item.isCounted = answer?.counted?.[at] ?? item.state === 'sent';
+    });
+  }
+
   private async work(): Promise<void> {
     this.running += 1;
     for (let item; this.phase === 'open' && (item = this.items.find(({ state }) => state === 'waiting'));) {
       item.state = 'sending';
       // Requests are repeated until they are answered, so only reading the file can fail.
-      item.state = await this.send(item).catch(() => 'empty' as const);
+      const outcome = await this.send(item).catch(() => 'empty' as const);
+      if (item.id !== null) await this.askFates([item]);
+      item.state = outcome;
     }
     this.running -= 1;
   }

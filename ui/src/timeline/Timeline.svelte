@@ -25,8 +25,7 @@
 <div class="page">
   <!-- Its request waits until the first photos are shown. -->
   {#if connection.ledger}<PlaceReviews />{/if}
-  {#if connection.phone.about && connection.offline.keeps && connection.offline.isRefused}<OfflineOffer
-    />{/if}
+  {#if connection.phone.about && connection.offline.keeps}<OfflineOffer />{/if}
   {#if hasCards}<OnThisDayStrip folded={folding.isFolded} />{/if}
   <div class="timeline" onscrollcapture={folding.onScroll}>
     {#if timeline.ready || !timeline.fault}

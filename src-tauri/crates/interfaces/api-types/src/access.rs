@@ -165,6 +165,14 @@ pub struct AdminToken {
     pub token: String,
 }
 
+/// One step of the check whether a client trusts the household's root certificate.
+#[derive(Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct CertificateCheck {
+    /// Whether to send the request again. If not, the client trusts the root, or this connection does not rely on it.
+    pub repeat: bool,
+}
+
 /// A new password for the household.
 #[derive(Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]

@@ -1,6 +1,7 @@
 //! Phones: what the household sees of them, and what they see.
 
 use kinfolio_library::catalog::FileHash;
+use kinfolio_library::phones::uploads::SentState;
 use serde::{Deserialize, Serialize};
 
 use super::State;
@@ -144,6 +145,39 @@ pub struct KnownPhotos {
 pub struct SafePhotos {
     /// Whether the household has that photo outside the trash, and it is safe.
     pub safe: Vec<bool>,
+    /// The same with the reason why a photo is not safe.
+    pub states: Vec<SentStateBody>,
+    /// Whether `GET /phone/safety` counts that photo among the uploads of this token.
+    pub counted: Vec<bool>,
+}
+
+/// What has become of a file that a phone has sent.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+#[serde(rename_all = "snake_case")]
+pub enum SentStateBody {
+    /// The household has its photo in two places.
+    Safe,
+    /// The household has its photo, which is not safe yet.
+    Waiting,
+    /// Its photo is in the trash.
+    Trashed,
+    /// Its photo was deleted for good, so sending it again adds nothing.
+    Purged,
+    /// The household does not have it, or its photo is hidden.
+    Unknown,
+}
+
+impl From<SentState> for SentStateBody {
+    fn from(state: SentState) -> Self {
+        match state {
+            SentState::Safe => Self::Safe,
+            SentState::Waiting => Self::Waiting,
+            SentState::Trashed => Self::Trashed,
+            SentState::Purged => Self::Purged,
+            SentState::Unknown => Self::Unknown,
+        }
+    }
 }
 
 /// How safe a token's uploads are. Those in the trash are left out.

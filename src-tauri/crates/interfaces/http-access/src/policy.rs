@@ -38,6 +38,7 @@ const WRITES: [(Scope, &[&str]); 3] = [
             "purge/preview",
             "photos/{id}/video",
             "session/codes",
+            "certificate-check",
         ],
     ),
     (Scope::Add, &["files", "upload-plan", "upload-details"]),

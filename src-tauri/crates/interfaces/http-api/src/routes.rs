@@ -374,6 +374,7 @@ api! {
         PUT "/api/v1/household/password" => tokens::set_password,
         DELETE "/api/v1/household/password" => tokens::remove_password,
         GET "/kinfolio-ca.crt" => tokens::root_certificate,
+        POST "/api/v1/certificate-check" => tokens::check_certificate,
         DELETE "/api/v1/household/certificate" => tokens::replace_root_certificate,
 
         GET "/readyz" => health::readyz,

@@ -29,7 +29,7 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 use tower::ServiceExt;
 
-use crate::tls::Tls;
+use crate::tls::{Tls, TrustCheck};
 use connections::{Answering, Connection, Connections};
 
 /// Time limit for requests in progress to finish.
@@ -138,10 +138,10 @@ trait Duplex: AsyncRead + AsyncWrite + Unpin + Send {}
 impl<T: AsyncRead + AsyncWrite + Unpin + Send> Duplex for T {}
 
 /// A connection that is ready for HTTP, with its other end if that is in a network.
-type Ready = (Box<dyn Duplex>, Option<Peer>);
+type Ready = (Box<dyn Duplex>, Option<Peer>, Option<TrustCheck>);
 
 async fn plain<A>(stream: impl Duplex + 'static, _: A) -> io::Result<Ready> {
-    Ok((Box::new(stream), None))
+    Ok((Box::new(stream), None, None))
 }
 
 async fn plain_or_tls(
@@ -157,11 +157,12 @@ async fn plain_or_tls(
     let local = stream.local_addr()?.ip();
     let address = address.ip();
     let is_tls = tls.is_some();
-    let stream: Box<dyn Duplex> = match tls {
-        Some(tls) => Box::new(tls.accept(stream, local).await?),
-        None => Box::new(stream),
+    let peer = Some(Peer { address, is_tls });
+    let Some(tls) = tls else {
+        return Ok((Box::new(stream), peer, None));
     };
-    Ok((stream, Some(Peer { address, is_tls })))
+    let (stream, check) = tls.accept(stream, address, local).await?;
+    Ok((Box::new(stream), peer, check))
 }
 
 async fn serve<L: Listener, F: Future<Output = io::Result<Ready>> + Send + 'static>(
@@ -213,7 +214,7 @@ async fn serve_connection(
         () = connection.closed.cancelled() => return,
         () = stop.cancelled() => return,
     };
-    let (stream, peer) = match opened {
+    let (stream, peer, check) = match opened {
         Ok(opened) => opened,
         Err(error) => return tracing::debug!(%error, "a connection ended before its first request"),
     };
@@ -221,6 +222,9 @@ async fn serve_connection(
     let service = service_fn(|mut request: Request<Incoming>| {
         if let Some(peer) = peer {
             request.extensions_mut().insert(peer);
+        }
+        if let Some(check) = &check {
+            request.extensions_mut().insert(check.clone());
         }
         let answering = connection.answering();
         let answer = router.clone().oneshot(unread::discard_rest(request));

@@ -2,6 +2,7 @@
 
 mod files;
 mod household;
+mod trust_check;
 
 use std::io;
 use std::net::IpAddr;
@@ -17,6 +18,7 @@ use tokio_rustls::LazyConfigAcceptor;
 use tokio_rustls::server::TlsStream;
 
 pub use household::{LocalName, forget_root, root_certificate, root_has_wrong_dates};
+pub use trust_check::TrustCheck;
 
 /// Why there is no certificate.
 #[derive(Debug, thiserror::Error)]
@@ -61,7 +63,7 @@ pub struct Tls(Source);
 
 enum Source {
     Files(files::Files),
-    Household(household::Issuing),
+    Household(household::Issuing, trust_check::Asking),
 }
 
 impl Tls {
@@ -78,27 +80,33 @@ impl Tls {
     /// Uses certificates of the household, for the name or address that a client asks for, and for `names`.
     #[must_use]
     pub fn of_household(library: Library, names: Vec<LocalName>) -> Self {
-        Self(Source::Household(household::Issuing::new(library, names)))
+        let issuing = household::Issuing::new(library, names);
+        Self(Source::Household(issuing, trust_check::Asking::default()))
     }
 
-    /// Does the handshake on a connection that came in at the address `local`.
+    /// Does the handshake on a connection that came from `client` to the address `local`.
     pub(crate) async fn accept<S: AsyncRead + AsyncWrite + Unpin>(
         &self,
         stream: S,
+        client: IpAddr,
         local: IpAddr,
-    ) -> io::Result<TlsStream<S>> {
+    ) -> io::Result<(TlsStream<S>, Option<TrustCheck>)> {
         let begun = LazyConfigAcceptor::new(Acceptor::default(), stream).await?;
-        let config = match &self.0 {
-            Source::Files(files) => files.config(),
-            Source::Household(issuing) => {
+        let (config, check) = match &self.0 {
+            Source::Files(files) => (files.config(), None),
+            Source::Household(issuing, asking) => {
                 let asked = begun.client_hello().server_name().map(str::to_owned);
-                let config = issuing.config(asked.as_deref(), local).await;
+                let check = asking.connect(client);
+                let config = issuing.config(asked.as_deref(), local, &check).await;
                 let warn =
                     |error: &TlsError| tracing::warn!(%error, "a TLS connection was refused");
-                config.inspect_err(warn).map_err(io::Error::other)?
+                (
+                    config.inspect_err(warn).map_err(io::Error::other)?,
+                    Some(check),
+                )
             }
         };
-        begun.into_stream(config).await
+        Ok((begun.into_stream(config).await?, check))
     }
 }
 

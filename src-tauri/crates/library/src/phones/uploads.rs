@@ -78,18 +78,43 @@ pub async fn are_known(library: &Library, ids: Vec<FileHash>) -> Result<Vec<bool
         .await
 }
 
-/// For each id, whether the household has that photo and it is safe. A photo in the trash is about to go, so it is not.
+/// What has become of a file that a phone has sent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SentState {
+    /// The household has its photo in two places.
+    Safe,
+    /// The household has its photo, which is not safe yet.
+    Waiting,
+    /// Its photo is in the trash. It is about to go, so it is not safe.
+    Trashed,
+    /// Its photo was purged, so sending it again adds nothing.
+    Purged,
+    /// The household does not have it, or its photo is hidden.
+    Unknown,
+}
+
+/// For each id, what has become of that file, and whether it is one of the sender's uploads that [`safety`] counts.
 ///
 /// # Errors
 /// The catalogue cannot be read.
-pub async fn are_safe(library: &Library, ids: Vec<FileHash>) -> Result<Vec<bool>> {
+pub async fn states(
+    library: &Library,
+    sender: SenderId,
+    ids: Vec<FileHash>,
+) -> Result<Vec<(SentState, bool)>> {
     let places = CopyHolders::of(library.core());
     let read = move |view: &View| {
-        let is_safe = |id| {
-            let is_kept = view.photo(id)?.is_some_and(|photo| !photo.trashed);
-            Ok(is_kept && places.copies(view, id)?.safety == Safety::Safe)
+        let state_of = |id| {
+            let state = match view.photo(id)? {
+                None => return Ok((SentState::Unknown, false)),
+                Some(photo) if photo.purged => return Ok((SentState::Purged, false)),
+                Some(photo) if photo.trashed => return Ok((SentState::Trashed, false)),
+                Some(_) if places.copies(view, id)?.safety == Safety::Safe => SentState::Safe,
+                Some(_) => SentState::Waiting,
+            };
+            Ok((state, view.is_from(sender, id)?))
         };
-        ids.iter().map(is_safe).collect()
+        ids.iter().map(state_of).collect()
     };
     library.core().read(read).await
 }

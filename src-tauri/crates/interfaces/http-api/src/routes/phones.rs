@@ -19,6 +19,7 @@ use kinfolio_http_access::phones::FamilyToken;
 use kinfolio_http_access::{Caller, cookie};
 use kinfolio_library::access::{Scope, tokens};
 use kinfolio_library::household::{self, SettingsChange};
+use kinfolio_library::phones::uploads::SentState;
 use kinfolio_library::phones::{self, PhoneError, Sender, uploads};
 use kinfolio_library::query::SEARCH_LIMIT_MAX;
 use kinfolio_library::{Library, cloud_links, links};
@@ -246,9 +247,16 @@ pub(crate) async fn safe_photos(
     Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<PhotoIds>,
 ) -> Result<Json<SafePhotos>, Problem> {
-    sender(&library, &caller)?;
-    let safe = uploads::are_safe(&library, body.ids).await?;
-    Ok(Json(SafePhotos { safe }))
+    let found = uploads::states(&library, sender(&library, &caller)?.id, body.ids).await?;
+    let states = found.iter().map(|(state, _)| *state);
+    Ok(Json(SafePhotos {
+        safe: states
+            .clone()
+            .map(|state| state == SentState::Safe)
+            .collect(),
+        states: states.map(Into::into).collect(),
+        counted: found.iter().map(|(_, is_counted)| *is_counted).collect(),
+    }))
 }
 
 /// Says how safe the uploads of this token are

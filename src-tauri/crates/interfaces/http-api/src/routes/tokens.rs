@@ -5,12 +5,14 @@ use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use kinfolio_api_types::Problem;
-use kinfolio_api_types::access::{AdminToken, NewPassword, NewToken, TokenCreated, Tokens};
+use kinfolio_api_types::access::{
+    AdminToken, CertificateCheck, NewPassword, NewToken, TokenCreated, Tokens,
+};
 use kinfolio_api_types::bodies;
 use kinfolio_api_types::labels::Defined;
 use kinfolio_http_access::Caller;
 use kinfolio_http_access::client::Client;
-use kinfolio_http_server::tls;
+use kinfolio_http_server::tls::{self, TrustCheck};
 use kinfolio_library::Library;
 use kinfolio_library::access::{self, password, tokens};
 use kinfolio_library::catalog::Span;
@@ -150,6 +152,26 @@ pub(crate) async fn root_certificate(State(library): State<Library>) -> Result<R
         .await
         .map_err(|error| Problem::internal(error.to_string()))?;
     Ok(([(header::CONTENT_TYPE, "application/x-x509-ca-cert")], pem).into_response())
+}
+
+/// Checks whether the client trusts the household's root certificate
+///
+/// Send it again while the answer says `repeat`. The client's next connection gets a new certificate, which a browser
+/// refuses if it only has an exception for the usual one. The request then fails.
+#[cfg_attr(feature = "openapi", utoipa::path(
+    post,
+    path = "/api/v1/certificate-check",
+    tag = "access",
+    responses((status = 200, body = CertificateCheck))
+))]
+pub(crate) async fn check_certificate(check: Option<Extension<TrustCheck>>) -> Response {
+    let Some(Extension(check)) = check.filter(|check| !check.has_new_certificate()) else {
+        return Json(CertificateCheck { repeat: false }).into_response();
+    };
+    check.ask_for_new_certificate();
+    // A browser opens a new connection only when it has no idle one left.
+    let close = [(header::CONNECTION, "close")];
+    (close, Json(CertificateCheck { repeat: true })).into_response()
 }
 
 /// Replaces the household's root certificate

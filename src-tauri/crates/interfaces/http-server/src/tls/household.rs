@@ -30,7 +30,7 @@ use rustls::ServerConfig;
 use rustls::pki_types::PrivatePkcs8KeyDer;
 use serde::{Deserialize, Serialize};
 
-use super::TlsError;
+use super::{TlsError, TrustCheck};
 
 const DOMAINS: [&str; 7] = [
     "localhost",
@@ -280,6 +280,7 @@ impl Issuing {
         &self,
         asked: Option<&str>,
         local: IpAddr,
+        check: &TrustCheck,
     ) -> Result<Arc<ServerConfig>, TlsError> {
         let root = Root::get(&self.library).await?;
         let local = local.to_canonical().to_string();
@@ -288,6 +289,9 @@ impl Issuing {
             .filter_map(|name| name.parse().ok())
             .chain(self.names.iter().cloned());
         let key = (root.name.clone(), names.collect::<Vec<_>>());
+        if check.has_new_certificate() {
+            return root.issue(&key.1);
+        }
         let mut kept = self.kept.lock();
         let today = now_ms() / DAY_MS;
         kept.retain(|_, (day, _)| *day == today);
