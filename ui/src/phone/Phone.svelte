@@ -168,12 +168,12 @@
     {#each isGuiding ? [] : items as item (item)}
       <li>
         <span class="name" dir="auto">{item.file.name}</span>
-        {#if item.state === 'sending'}
+        {#if item.result === 'sending'}
           <progress value={item.offset} max={item.file.size} aria-label={item.file.name}></progress>
         {:else if item.fate === 'safe' || item.fate === 'waiting'}
           {@const isSafe = item.fate === 'safe'}
           <span class="soft" data-testid="phone-item-safe" data-safe={isSafe}
-            >{t(`state.${item.state}`)} · {t(isSafe ? 'state.safe' : 'state.not.safe')}</span
+            >{t(`state.${item.result}`)} · {t(isSafe ? 'state.safe' : 'state.not.safe')}</span
           >
         {:else}
           <span class={['sent', 'known', 'waiting'].includes(item.result) ? 'soft' : 'fault'}
