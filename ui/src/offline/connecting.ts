@@ -63,7 +63,8 @@ async function acceptsNewCertificate(token: string): Promise<boolean | null> {
       headers: token ? { authorization: `Bearer ${token}` } : {},
       signal: AbortSignal.timeout(ANSWER_MS),
     }).catch((error: unknown) => (error instanceof TypeError ? ('failed' as const) : null));
-    if (response === 'failed' && isAnswered) refusals += 1;
+    // After Chrome's warning, a page that a worker controls gets no new connection at all. The PC has just sent it.
+    if (response === 'failed' && (isAnswered || isConnecting())) refusals += 1;
     else {
       if (response === 'failed' || !response?.ok) return null;
       const answer = (await response.json().catch(() => null)) as CertificateCheck | null;

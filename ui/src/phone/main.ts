@@ -27,7 +27,9 @@ const [token = '', ...hosts] = link.split(',');
 const sending = new Sending(token, hosts);
 
 async function open(): Promise<void> {
-  if (given || isConnecting()) await checkTrust(token);
+  const isDistrusted = (given || isConnecting()) && (await checkTrust(token)) === false;
+  // The worker is removed, but it controls this page until that is loaded again.
+  if (isDistrusted && navigator.serviceWorker?.controller) return location.reload();
   await sending.open();
   // A phone that was removed keeps no photos. A wrong link says nothing about the phone.
   if (sending.phase === 'unknown') return given ? undefined : deleteCopyAndChoices();

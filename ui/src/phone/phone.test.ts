@@ -110,6 +110,12 @@ describe('a browser that installs a service worker even after a warning', () => 
     expect(await installWorker()).toBe(true);
   });
 
+  it('keeps no copy if the PC has just sent the page, and no other request gets through', async () => {
+    history.replaceState(null, '', '/?connect');
+    answer(null);
+    expect([await checkTrust(), readAsOf()]).toEqual([false, null]);
+  });
+
   it.each([
     ['no PC answers', [null], null],
     ['the PC goes during the check', [true, null, null], null],
