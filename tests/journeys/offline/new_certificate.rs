@@ -16,7 +16,16 @@ fn replace_certificate(pc: &Node) {
 /// The app works after the warning, has no copy any more, and offers to install the new certificate.
 fn expect_way_out(phone: &Phone) -> Result<(), Failure> {
     phone.go_on_after_warning()?;
-    phone.page.wait(&named("offline-offer"))?;
+    // Chromium warns again once the old worker is gone, and the first warning may still be on the screen.
+    phone.page.until("the app behind the last warning", || {
+        let script = "document.querySelector('#proceed-link')?.click();
+            return document.querySelector('[data-testid=offline-offer]') !== null";
+        Ok(phone
+            .page
+            .eval(script)
+            .ok()
+            .filter(|is_there| *is_there == true))
+    })?;
     until_drawn(&phone.page)?;
     let left = stored(&phone.page)?;
     assert!(

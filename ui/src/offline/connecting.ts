@@ -63,7 +63,7 @@ async function acceptsNewCertificate(token: string): Promise<boolean | null> {
       headers: token ? { authorization: `Bearer ${token}` } : {},
       signal: AbortSignal.timeout(ANSWER_MS),
     }).catch((error: unknown) => (error instanceof TypeError ? ('failed' as const) : null));
-    // After Chrome's warning, a page that a worker controls gets no new connection at all. The PC has just sent it.
+    // The PC has just sent a page for connecting. Chrome can drop its exception again while the old worker runs.
     if (response === 'failed' && (isAnswered || isConnecting())) refusals += 1;
     else {
       if (response === 'failed' || !response?.ok) return null;
