@@ -331,18 +331,9 @@ pub(crate) fn classify(source: &mut Source, warnings: &mut Vec<Message>) -> Snif
 
 /// The date that scanners and drawing programs write into PNG files.
 fn creation_time(png: &[u8]) -> Option<Evidence> {
-    const KEYWORD: &[u8] = b"Creation Time";
     const TEXT_MAX: usize = 100;
-    chunks::png(png).find_map(|(name, body)| {
-        let text = match &name {
-            b"tEXt" => body.strip_prefix(KEYWORD)?.strip_prefix(b"\0")?.to_vec(),
-            b"iTXt" => chunks::international_text(body, KEYWORD, TEXT_MAX)?,
-            _ => return None,
-        };
-        taken::from_text(&String::from_utf8_lossy(
-            text.get(..TEXT_MAX).unwrap_or(&text),
-        ))
-    })
+    let text = chunks::png_text_named(png, b"Creation Time", TEXT_MAX)?;
+    taken::from_text(&String::from_utf8_lossy(&text))
 }
 
 pub(crate) fn movie(source: &Source, format: Format) -> Option<Movie> {

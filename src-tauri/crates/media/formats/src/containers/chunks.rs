@@ -38,22 +38,39 @@ pub(crate) fn webp(bytes: &[u8]) -> impl Iterator<Item = ([u8; 4], &[u8])> {
     std::iter::from_fn(next).take(MAX_CHUNKS)
 }
 
-/// The text of an `iTXt` chunk with this keyword, decompressed up to `limit` bytes.
-pub fn international_text(chunk: &[u8], keyword: &[u8], limit: usize) -> Option<Vec<u8>> {
-    let rest = chunk.strip_prefix(keyword)?.strip_prefix(b"\0")?;
-    let packed = *rest.first()? == 1;
-    let rest = rest.get(2..)?;
-    // Skip the language and the translated keyword.
-    let behind = |bytes: &'_ [u8]| bytes.iter().position(|byte| *byte == 0).map(|at| at + 1);
-    let rest = rest.get(behind(rest)?..)?;
-    let text = rest.get(behind(rest)?..)?;
-    if !packed {
+/// The keyword of a PNG's chunk with text. `None` for other chunks.
+pub fn png_keyword(name: [u8; 4], chunk: &[u8]) -> Option<&[u8]> {
+    let is_text = matches!(&name, b"tEXt" | b"zTXt" | b"iTXt");
+    chunk.split(|byte| *byte == 0).next().filter(|_| is_text)
+}
+
+/// Up to `limit` bytes of the text in such a chunk, unpacked if it is compressed. What was unpacked before a damaged
+/// place still counts.
+pub fn png_text(name: [u8; 4], chunk: &[u8], limit: usize) -> Option<Vec<u8>> {
+    fn behind_zero(bytes: &[u8]) -> Option<&[u8]> {
+        bytes.splitn(2, |byte| *byte == 0).nth(1)
+    }
+    let (is_packed, text) = match (&name, behind_zero(chunk)?) {
+        (b"tEXt", text) => (false, text),
+        (b"zTXt", [_method, text @ ..]) => (true, text),
+        // The language and the translated keyword come before the text.
+        (b"iTXt", [flag, _method, rest @ ..]) => (*flag == 1, behind_zero(behind_zero(rest)?)?),
+        _ => return None,
+    };
+    if !is_packed {
         return Some(text.get(..limit).unwrap_or(text).to_vec());
     }
     let mut unpacked = Vec::new();
     let mut inflating = flate2::read::ZlibDecoder::new(text).take(limit as u64);
-    inflating.read_to_end(&mut unpacked).ok()?;
-    Some(unpacked)
+    let is_whole = inflating.read_to_end(&mut unpacked).is_ok();
+    (is_whole || !unpacked.is_empty()).then_some(unpacked)
+}
+
+/// The first text with this keyword in a PNG file, up to `limit` bytes.
+pub fn png_text_named(bytes: &[u8], keyword: &[u8], limit: usize) -> Option<Vec<u8>> {
+    let (name, chunk) =
+        png(bytes).find(|(name, chunk)| png_keyword(*name, chunk) == Some(keyword))?;
+    png_text(name, chunk, limit)
 }
 
 #[cfg(test)]
@@ -70,14 +87,23 @@ mod tests {
     }
 
     #[test]
-    fn international_texts_are_unpacked() {
-        let text = |chunk| international_text(chunk, b"key", 100);
-        assert_eq!(
-            text(b"key\0\0\0en\0Key\0hello").as_deref(),
-            Some(&b"hello"[..])
-        );
-        assert_eq!(text(b"key\0\0\0\0"), None);
-        assert_eq!(text(b"other\0\0\0\0\0hello"), None);
-        assert_eq!(text(b"key\0\x01\0\0\0not packed"), None);
+    fn texts_of_each_kind_are_unpacked_up_to_a_limit() {
+        let mut packed = Vec::new();
+        let mut packing =
+            flate2::read::ZlibEncoder::new(&b"hello"[..], flate2::Compression::best());
+        packing.read_to_end(&mut packed).unwrap();
+        for (name, chunk) in [
+            (*b"tEXt", b"key\0hello".to_vec()),
+            (*b"zTXt", [b"key\0\0", &packed[..]].concat()),
+            (*b"iTXt", b"key\0\0\0en\0Key\0hello".to_vec()),
+            (*b"iTXt", [b"key\0\x01\0\0\0", &packed[..]].concat()),
+        ] {
+            assert_eq!(png_keyword(name, &chunk).unwrap(), b"key");
+            assert_eq!(png_text(name, &chunk, 100).unwrap(), b"hello");
+            assert_eq!(png_text(name, &chunk, 4).unwrap(), b"hell");
+        }
+        assert_eq!(png_text(*b"iTXt", b"key\0\0\0\0", 100), None);
+        assert_eq!(png_text(*b"iTXt", b"key\0\x01\0\0\0not packed", 100), None);
+        assert_eq!(png_text(*b"IDAT", b"key\0hello", 100), None);
     }
 }

@@ -3,9 +3,6 @@
 //!
 //! Source: ImageMagick's `coders/png.c`.
 
-use std::io::Read;
-
-use flate2::read::ZlibDecoder;
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 
 use super::chunks;
@@ -33,30 +30,16 @@ pub(crate) enum Kind {
 /// The raw profiles of a file.
 pub(crate) fn profiles(bytes: &[u8]) -> impl Iterator<Item = (Kind, Vec<u8>)> {
     chunks::png(bytes).filter_map(|(name, body)| {
-        let rest = body.strip_prefix(b"Raw profile type ")?;
-        let end = rest.iter().position(|byte| *byte == 0)?;
-        let kind = match rest[..end].to_ascii_lowercase().as_slice() {
+        let kind = chunks::png_keyword(name, body)?.strip_prefix(b"Raw profile type ")?;
+        let kind = match kind.to_ascii_lowercase().as_slice() {
             b"exif" => Kind::Exif,
             b"app1" => Kind::App1,
             b"iptc" | b"8bim" => Kind::Iptc,
             b"xmp" => Kind::Xmp,
             _ => return None,
         };
-        let text = match &name {
-            b"tEXt" => rest[end + 1..].to_vec(),
-            // A byte for the kind of compression comes first.
-            b"zTXt" => {
-                let mut text = Vec::new();
-                let inflating = ZlibDecoder::new(rest.get(end + 2..)?);
-                // Two digits for each byte, and some white space.
-                inflating
-                    .take(3 * SIDECAR_BYTES_MAX as u64)
-                    .read_to_end(&mut text)
-                    .ok()?;
-                text
-            }
-            _ => return None,
-        };
+        // Two digits for each byte, and some white space.
+        let text = chunks::png_text(name, body, 3 * SIDECAR_BYTES_MAX)?;
         Some((kind, unfolded(&text)?))
     })
 }

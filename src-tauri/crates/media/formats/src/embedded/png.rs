@@ -11,16 +11,13 @@ use crate::containers::chunks;
 use crate::containers::png_profiles::{Kind, profiles};
 
 pub(super) fn packets(bytes: &[u8]) -> Packets<'static> {
-    let texts = chunks::png(bytes).filter(|chunk| &chunk.0 == b"iTXt");
-    let mut xmp = texts.filter_map(|(_, text)| {
-        chunks::international_text(text, b"XML:com.adobe.xmp", SIDECAR_BYTES_MAX)
-    });
+    let xmp = chunks::png_text_named(bytes, b"XML:com.adobe.xmp", SIDECAR_BYTES_MAX);
     let mut in_profiles =
         profiles(bytes).filter_map(|(kind, content)| match content.strip_prefix(XMP_PREFIX) {
             Some(packet) => Some(packet.to_vec()),
             None => (kind == Kind::Xmp).then_some(content),
         });
-    let xmp = xmp.next().or_else(|| in_profiles.next());
+    let xmp = xmp.or_else(|| in_profiles.next());
     let iptc = profiles(bytes).find(|(kind, _)| *kind == Kind::Iptc);
     Packets {
         xmp: xmp.map(Cow::Owned).into_iter().collect(),

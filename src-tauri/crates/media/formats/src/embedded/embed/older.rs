@@ -1,8 +1,5 @@
 //! Corrects EXIF and IPTC in a copy of a JPEG, PNG or WebP. Most programs read these before XMP.
 
-use std::io::Read;
-
-use flate2::read::ZlibDecoder;
 use img_parts::ImageEXIF;
 use img_parts::jpeg::{Jpeg, markers};
 use img_parts::png::{Png, PngChunk};
@@ -195,31 +192,11 @@ fn correct_png(
     png.chunks_mut().retain(|chunk| {
         let body = chunk.contents();
         let is_text = chunk.kind().ends_with(b"Xt") && !body.starts_with(b"XML:com.adobe.xmp");
-        !(is_text && (body.starts_with(b"exif:") || is_outdated(&png_text(chunk))))
+        let text = || chunks::png_text(chunk.kind(), body, TEXT_BYTES_MAX);
+        !(is_text && (body.starts_with(b"exif:") || is_outdated(text().as_deref().unwrap_or(body))))
     });
     png.set_exif((exif != EMPTY).then(|| exif.into()));
     Some(())
-}
-
-/// The contents of a chunk with text, unpacked if it is compressed.
-fn png_text(chunk: &PngChunk) -> Vec<u8> {
-    let body = chunk.contents();
-    let keyword = body.split(|byte| *byte == 0).next().unwrap_or_default();
-    match &chunk.kind() {
-        b"iTXt" => chunks::international_text(body, keyword, TEXT_BYTES_MAX)
-            .unwrap_or_else(|| body.to_vec()),
-        b"zTXt" => {
-            // The keyword is followed by a zero and the method of compression.
-            let packed = body.get(keyword.len() + 2..).unwrap_or_default();
-            let mut text = Vec::new();
-            // What was unpacked before a damaged place still counts.
-            let _ = ZlibDecoder::new(packed)
-                .take(TEXT_BYTES_MAX as u64)
-                .read_to_end(&mut text);
-            text
-        }
-        _ => body.to_vec(),
-    }
 }
 
 /// The chunk stays in its place, and a file without EXIF gets none.
