@@ -77,6 +77,14 @@ pub fn fold(text: &str) -> String {
             'ħ' => folded.push('h'),
             'ı' => folded.push('i'),
             'ς' => folded.push('σ'),
+            // Arabic, Persian and Urdu keyboards have different characters for the same letters and digits. People also
+            // leave out the dots of a last letter, and stretch words with a line.
+            'ی' | 'ى' | 'ے' => folded.push('ي'),
+            'ک' => folded.push('ك'),
+            'ة' | 'ە' | 'ہ' | 'ۃ' => folded.push('ه'),
+            'ٱ' => folded.push('ا'),
+            'ـ' => {}
+            '٠'..='٩' | '۰'..='۹' => folded.extend(char::from_digit(u32::from(c) % 16, 10)),
             // Lower-casing can add a combining mark, for example for the Turkish capital dotted I.
             c if is_combining_mark(c) => {}
             c => folded.push(c),

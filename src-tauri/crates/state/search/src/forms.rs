@@ -1,5 +1,5 @@
-//! Other forms of a word in tags, albums and captions: its singular and plural in English and German, and the compound
-//! words that it is a part of.
+//! Other forms of a word in tags, albums and captions: its singular and plural in English and German, the same word
+//! with a joined article in Arabic and Hebrew, and the compound words that it is a part of.
 
 use std::collections::BTreeSet;
 use std::ops::Bound;
@@ -22,6 +22,55 @@ const IRREGULAR: [[&str; 2]; 14] = [
     ["mouse", "mice"], ["goose", "geese"], ["foot", "feet"], ["tooth", "teeth"], ["leaf", "leaves"],
     ["wolf", "wolves"], ["calf", "calves"], ["museum", "museen"], ["ei", "eier"],
 ];
+
+/// The small words that a language writes as a part of the next one.
+struct Joined {
+    /// "And", which comes before all others.
+    and: &'static str,
+    /// The article, alone and after "in", "to" and the like. It is also taken off a word that is typed with it.
+    articles: &'static [&'static str],
+    /// Such words without an article. Many words begin with these letters anyway, so they are never taken off.
+    others: &'static [&'static str],
+}
+
+/// Arabic and Hebrew.
+const JOINED: [Joined; 2] = [
+    Joined {
+        and: "و",
+        articles: &["ال", "بال", "كال", "فال", "لل"],
+        others: &["", "ب", "ل", "ك", "ف"],
+    },
+    Joined {
+        and: "ו",
+        articles: &["ה", "מה", "שה", "כשה"],
+        others: &["", "ב", "ל", "כ", "מ", "ש", "שב"],
+    },
+];
+
+/// A word of Arabic or Hebrew with everything that can be joined to it, and without its own article: "the sea" and
+/// "in the sea" for "sea", and the other way round.
+fn with_joined_words(word: &str) -> Vec<String> {
+    let mut all = Vec::new();
+    for Joined {
+        and,
+        articles,
+        others,
+    } in JOINED.iter().filter(|_| !word.is_ascii())
+    {
+        let after_and = [Some(word), word.strip_prefix(and)].into_iter().flatten();
+        let bare = after_and.flat_map(|word| {
+            articles
+                .iter()
+                .filter_map(move |article| word.strip_prefix(article))
+        });
+        for bare in bare.chain([word]).filter(|bare| bare.chars().count() > 1) {
+            for prefix in articles.iter().chain(*others) {
+                all.extend([format!("{prefix}{bare}"), format!("{and}{prefix}{bare}")]);
+            }
+        }
+    }
+    all
+}
 
 /// The words of a text as they are indexed for this. One with hyphens is also there without them.
 pub(crate) fn words_of(text: &str) -> Vec<String> {
@@ -62,10 +111,16 @@ impl Forms {
         }
     }
 
-    /// The words with the same stem in English or in German.
+    /// The words with the same stem in English or in German, or with another article in Arabic or Hebrew.
     pub(crate) fn inflected(&self, word: &str) -> BTreeSet<&str> {
         let irregular = IRREGULAR.into_iter().filter(|forms| forms.contains(&word));
         let mut found: BTreeSet<&str> = irregular.flatten().collect();
+        let joined = with_joined_words(word);
+        found.extend(
+            joined
+                .iter()
+                .filter_map(|form| Some(&**self.sorted.get(form.as_str())?)),
+        );
         for stemmer in [Algorithm::English, Algorithm::German].map(Stemmer::new) {
             let stem = stemmer.stem(word);
             // The stem of "baby" is "babi".

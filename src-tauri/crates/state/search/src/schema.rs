@@ -16,7 +16,7 @@ use crate::query::Flag;
 use crate::rows;
 
 /// Version of the schema, of [`crate::fold`] and of the ids of areas. An index with another version is rebuilt.
-pub(crate) const FORMAT: u64 = 22 << 32 | kinfolio_places::DATA_VERSION as u64;
+pub(crate) const FORMAT: u64 = 23 << 32 | kinfolio_places::DATA_VERSION as u64;
 
 /// Names of columns.
 pub(crate) const TAKEN: &str = "taken";

@@ -38,6 +38,40 @@ fn other_forms_are_found_only_where_they_are_asked_for() {
 }
 
 #[test]
+fn arabic_and_hebrew_words_are_found_with_a_joined_article_and_from_any_keyboard() {
+    let captions = [
+        "الأولاد على البحر",
+        "ילדים בים",
+        "سفر با عل\u{6cc}",
+        "وبالحديقة",
+        "כלב",
+        "מים",
+        "\u{6a9}يك ٢٠ شمعة",
+    ];
+    let library = Library::of((1..).zip(captions).map(|(number, caption)| PhotoAdded {
+        caption: caption.to_owned(),
+        ..photo(&format!("{number}"), "2019-07-01")
+    }));
+    for (typed, found) in [
+        ("بحر", "1"),
+        ("اولاد", "1"),
+        ("بالبحر", "1"),
+        ("הילדים", "2"),
+        ("בים", "2"),
+        ("حديقه", "4"),
+        ("הכלב", "5"),
+        ("מים", "6"),
+        ("\u{643}يك 20", "7"),
+    ] {
+        library.finds(&[(&format!("match:forms {typed} 2019"), found)]);
+    }
+    assert!(library.find("match:forms ים ").contains(&"2".to_owned()));
+    assert!(library.find("عل\u{64a} ").contains(&"3".to_owned()));
+    // A query that acts takes only the word as it is typed.
+    library.finds(&[("match:exact بحر", "")]);
+}
+
+#[test]
 fn the_exact_word_comes_before_its_plural_and_its_compounds() {
     let library = tagged(&["Hund", "Hunde", "Hundekuchen", "vacation", "training"]);
     assert_eq!(library.find("match:forms hund "), ["1", "2", "3"]);
