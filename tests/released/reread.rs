@@ -75,3 +75,73 @@ fn a_photo_from_a_messenger_gets_its_date_at_the_update() {
     let names: Value = photos.map(|photo| photo["name"].clone()).collect();
     assert_eq!(names, json!([MESSAGE, CORRECTED]));
 }
+
+/// The title, caption, tags and stars of the photos of `unread_details_0_4`.
+fn details(pc: &Household) -> Value {
+    let names = [
+        "film.mp4",
+        "comment.jpg",
+        "typed.jpg",
+        "windows.jpg",
+        "removed.jpg",
+        "phone.jpg",
+    ];
+    let of = |name: &str| {
+        let photo = pc.json(["show", &id_of(pc, name)]);
+        json!([
+            photo["title"],
+            photo["caption"],
+            photo["tags"],
+            photo["rating"]
+        ])
+    };
+    names.into_iter().map(|name| (name, of(name))).collect()
+}
+
+#[test]
+fn details_that_were_not_read_arrive_and_leave_alone_what_people_have_done() {
+    let situation = Situation("unread_details_0_4");
+    let pc = situation.updated("library");
+    let before = details(&pc);
+    let node = pc.serve();
+    house::advance(house::seconds(35));
+    let expected = json!({
+        // A person has removed the tag `secret` from it, and has renamed `garden` in the whole library.
+        "film.mp4": ["", "First steps", ["birthday", "yard"], 4],
+        "comment.jpg": ["", "At the lake", [], 0],
+        "typed.jpg": ["", "Typed here", ["yard"], 0],
+        "windows.jpg": ["Harvest", "With the tractor", [], 0],
+        "removed.jpg": ["", "", [], 0],
+        "phone.jpg": ["", "", [], 0],
+    });
+    assert_eq!(details(&pc), expected);
+    assert_eq!(taken(&pc, "film.mp4"), "2019-08-14T19:30:00-04:00");
+    pc.finds("camera:sony", 1);
+    pc.finds("has:conflict", 0);
+    let shared = situation.visited(&node, "Lake").unwrap();
+    assert_eq!(shared.len(), 1);
+    assert!(!json!(shared).to_string().contains("At the lake"));
+
+    pc.json(["undo"]);
+    house::advance(house::minutes(6));
+    assert_eq!(details(&pc), before);
+}
+
+#[test]
+fn a_detail_that_is_read_later_and_then_removed_is_not_exported() {
+    let pc = Situation("unread_details_0_4").updated("library");
+    let _node = pc.serve();
+    house::advance(house::seconds(35));
+    pc.run(["edit", "film.mp4", "--remove-tag", "birthday"])
+        .succeeded();
+    pc.run(["edit", "comment.jpg", "--caption", ""]).succeeded();
+    let out = pc.folder("out");
+    pc.run(["export", "--embed", "--to", out.to_str().unwrap()])
+        .succeeded();
+    for (name, text) in [("film.mp4", "birthday"), ("comment.jpg", "At the lake")] {
+        let mut files = walkdir::WalkDir::new(&out).into_iter().flatten();
+        let file = files.find(|file| file.file_name() == name).unwrap();
+        let bytes = std::fs::read(file.path()).unwrap();
+        assert!(!String::from_utf8_lossy(&bytes).contains(text), "{name}");
+    }
+}

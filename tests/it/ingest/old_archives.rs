@@ -152,14 +152,32 @@ impl Case {
 /// Some cases need the time zone of the machine, which only a real program takes from `TZ`.
 #[test]
 fn system_old_archives_come_in_right() {
-    let table: BTreeMap<String, Case> =
-        toml_edit::de::from_str(include_str!("old_archives/table.toml")).unwrap();
     let home = Household::found();
     let node = home.serve_with([("TZ".to_owned(), "America/Los_Angeles".to_owned())]);
+    check(
+        include_str!("old_archives/table.toml"),
+        &home,
+        &node.client(),
+    );
+}
+
+#[test]
+fn details_in_files_come_in_right() {
+    let home = Household::found();
+    let node = home.serve();
+    check(
+        include_str!("old_archives/details.toml"),
+        &home,
+        &node.client(),
+    );
+}
+
+fn check(table: &str, home: &Household, client: &Client) {
+    let table: BTreeMap<String, Case> = toml_edit::de::from_str(table).unwrap();
     let wrong: Vec<_> = table
         .iter()
         .flat_map(|(name, case)| {
-            case.differences(name, &home, &node.client())
+            case.differences(name, home, client)
                 .into_iter()
                 .map(move |one| format!("{name}: {one}"))
         })

@@ -155,7 +155,8 @@ fn an_apple_photos_import_includes_names_albums_and_people_but_not_the_trash() {
     );
     assert!(names(&receipt["left_out"]).contains(&"shared.jpg"));
     assert_eq!(receipt["added"], 3, "{receipt}");
-    let all = "type:photo album:Crete tag:Sea person:Anna is:favorite harbour taken:2019-07-15";
+    let all =
+        "type:photo album:Crete tag:Sea person:Anna is:favorite rating:4 harbour taken:2019-07-15";
     expect(
         &home,
         &[
@@ -190,7 +191,8 @@ fn photos_dragged_from_apple_photos_arrive_as_originals_with_their_details_or_no
         rejected.to_string().contains("Export Unmodified Original"),
         "{rejected}"
     );
-    let all = "type:photo album:Crete tag:Sea person:Anna is:favorite harbour taken:2019-07-15";
+    let all =
+        "type:photo album:Crete tag:Sea person:Anna is:favorite rating:4 harbour taken:2019-07-15";
     expect(
         &home,
         &[
@@ -401,8 +403,7 @@ fn system_immich_is_copied_once_with_albums_people_and_stacks() {
         (&json!(3), &json!("lost.jpg")),
         "{receipt}"
     );
-    let first =
-        "album:Crete person:Anna is:favorite harbour taken:2019-07-15 tag:Places/Crete tag:Stacks";
+    let first = "album:Crete person:Anna is:favorite rating:4 harbour taken:2019-07-15 tag:Places/Crete tag:Stacks";
     expect(
         &home,
         &[

@@ -3,7 +3,7 @@ import { ONLY_STORED } from '../offline/names';
 import type { ThumbnailSize } from './types';
 
 /** Part of the addresses of previews, which browsers keep for a year. A test compares it with that of the library. */
-const PREVIEW_REVISION = 3;
+const PREVIEW_REVISION = 4;
 
 /** While no PC answers, the service worker must not wait for one, and gives the best preview that it has. */
 export const previews = $state({ onlyStored: false });

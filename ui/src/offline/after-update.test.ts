@@ -13,7 +13,7 @@ const KEPT = 'a'.repeat(64);
 const HIDDEN = 'b'.repeat(64);
 const NEW = 'c'.repeat(64);
 
-const thumbnail = (id: string) => `/api/v1/photos/${id}/thumbnail?size=256&revision=3`;
+const thumbnail = (id: string) => `/api/v1/photos/${id}/thumbnail?size=256&revision=4`;
 const row = (id: string) => ({ id, kind: 'photo', ratio: 1.5, taken_at: '2020-09-01T12:00:00+02:00' });
 const timeline = (height: number) => ({ height, total: 2, months: [{ month: '2020-09', count: 2 }] });
 const urlOf = (request: Request | string) =>

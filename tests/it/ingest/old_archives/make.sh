@@ -51,3 +51,9 @@ library() {
     (cd library && python3 "$CASES/../other_programs/other-libraries.py" "$1" ../photos)
     rm -r photos
 }
+
+# sony_xml TIME: what a camera of Sony writes about a video.
+sony_xml() {
+    printf '<NonRealTimeMeta><CreationDate value="%s"/>' "$1"
+    printf '<Device manufacturer="Sony" modelName="ILCE-7M4"/></NonRealTimeMeta>'
+}

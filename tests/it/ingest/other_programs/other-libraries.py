@@ -93,6 +93,8 @@ def apple() -> None:
             (2, 'B', '{trashed}.jpeg', 0, 1, 0, 0, -180.0, -180.0), (3, 'C', '{remote}.jpeg', 0, 0, 0, 0, NULL, NULL),
             (4, '/Volumes/Disk', 'outside.jpg', 0, 0, 0, 0, NULL, NULL),
             (5, '100/ALBUM', 'shared.jpg', 0, 0, 0, 0, NULL, NULL);
+        ALTER TABLE ZASSET ADD ZRATING DEFAULT 0;
+        UPDATE ZASSET SET ZRATING = 4 WHERE Z_PK = 1;
         CREATE TABLE ZADDITIONALASSETATTRIBUTES (Z_PK, ZASSET, ZORIGINALFILENAME, ZTIMEZONEOFFSET, ZTITLE,
             ZASSETDESCRIPTION);
         INSERT INTO ZADDITIONALASSETATTRIBUTES VALUES (11, 1, 'IMG_1.JPG', 10800, 'A title', 21),

@@ -199,3 +199,14 @@ fn a_panorama_is_sharp_on_a_visitors_screen() {
     let sent = lake.visitor.photo(&lake.id, "screen").is(200).body;
     assert_eq!(image::load_from_memory(&sent).unwrap().height(), 800);
 }
+
+#[test]
+fn a_removed_tag_is_not_sent_inside_an_original() {
+    let lake = Lake::with(&file(1, "<dc:subject>Hospital</dc:subject>"));
+    assert!(lake.sends("Hospital"));
+    lake.home
+        .run(["edit", &lake.id, "--remove-tag", "Hospital"])
+        .succeeded();
+    house::settle();
+    assert!(!lake.sends("Hospital"));
+}

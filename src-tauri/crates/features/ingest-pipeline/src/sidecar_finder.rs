@@ -43,8 +43,8 @@ pub(crate) struct DescribingFiles {
     pub(crate) second_xmp: Option<PathBuf>,
     /// The photo's JSON file, from Google Takeout or Ente.
     pub(crate) json: Option<PathBuf>,
-    /// The file in which a camcorder keeps the time of a video.
-    pub(crate) moi: Option<PathBuf>,
+    /// The file in which a camera describes a video: a MOI file, or Sony's XML.
+    pub(crate) of_camera: Option<PathBuf>,
     /// The title of the folder's album.
     pub(crate) album: Option<Arc<str>>,
     /// The photo's section in Picasa's file about the folder.
@@ -76,11 +76,11 @@ impl DescribingFiles {
             let name = path.file_name().map(escaped).unwrap_or_default();
             read.add_json(&name, read_bounded(path, TAKEOUT_JSON_BYTES_MAX));
         }
-        let moi = self
-            .moi
+        let of_camera = self
+            .of_camera
             .as_ref()
             .and_then(|path| read_bounded(path, SIDECAR_BYTES_MAX as u64).ok());
-        read.recorded = moi.and_then(|bytes| other_video::moi(&bytes));
+        read.recorded = other_video::beside(&of_camera.unwrap_or_default());
         read.add_folder(self.album.as_deref(), self.picasa.as_deref());
         read.with(self.entry.as_deref())
     }
@@ -134,8 +134,8 @@ pub(crate) struct Listing {
     picasa_hiding: PicasaHiding,
     /// Auxiliary files that cameras and programs write for themselves, each with the video or photo that it belongs to.
     auxiliary_files: HashMap<PathBuf, PathBuf>,
-    /// The MOI file of each video that has one.
-    mois: HashMap<PathBuf, PathBuf>,
+    /// The file in which its camera describes a video, for each video that has one.
+    of_cameras: HashMap<PathBuf, PathBuf>,
     /// The kind of each JSON file that was read, so that each is read only once.
     jsons: RefCell<HashMap<PathBuf, JsonKind>>,
 }
@@ -178,6 +178,9 @@ impl Listing {
                 listing
                     .auxiliary_files
                     .insert(path.clone(), owner.to_owned());
+                if folded_name_without(path, ".xml").is_some() {
+                    listing.of_cameras.insert(owner.to_owned(), path.clone());
+                }
             }
         }
         for (moi, stem) in files
@@ -189,7 +192,7 @@ impl Listing {
                 listing
                     .auxiliary_files
                     .insert(moi.clone(), video.path.clone());
-                listing.mois.insert(video.path.clone(), moi.clone());
+                listing.of_cameras.insert(video.path.clone(), moi.clone());
             }
         }
         for name in picasa::FILES {
@@ -255,7 +258,7 @@ impl Listing {
             xmp: sidecars.xmp,
             second_xmp: sidecars.second_xmp,
             json: sidecars.json,
-            moi: self.mois.get(&self.path(name)).cloned(),
+            of_camera: self.of_cameras.get(&self.path(name)).cloned(),
             album: self.album.clone().filter(|_| is_photo),
             picasa: self.picasa_notes(name).cloned(),
         }

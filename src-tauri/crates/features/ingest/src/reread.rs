@@ -1,5 +1,5 @@
-//! A worker that reads originals again if an earlier release has added them, because this release reads dates, places
-//! and sizes better.
+//! A worker that reads originals again if an earlier release has added them, because this release reads dates, places,
+//! sizes, tags and texts better.
 //!
 //! Only one device reads each photo: the device with the lowest id among those that are within reach and hold the
 //! original. If that device is off, the next one takes over. All results are collected in a journal first and then
@@ -12,14 +12,18 @@
 //! - Edited versions, Pixel pairs and scans that were imported before version 0.3 stay separate photos, because people
 //!   may have put them into different albums.
 //! - A date that was misread from an ambiguous name stays, because the file's own time is no longer known.
+//! - A photo whose last reading a person has undone keeps its date and place.
 
+mod details;
 mod journal;
 
 use std::collections::HashSet;
 use std::time::Duration;
 
 use jiff::tz::TimeZone;
-use kinfolio_catalog::{DeviceId, EditContext, FileHash, LibraryEdit, READING_REVISION, View};
+use kinfolio_catalog::{
+    DeviceId, EditContext, FileHash, HistoryEvent, LibraryEdit, Metadata, READING_REVISION, View,
+};
 use kinfolio_core::error::{Result, preview_error};
 use kinfolio_core::household::settings;
 use kinfolio_core::reading::earlier_values::Past;
@@ -32,6 +36,7 @@ use kinfolio_stores::{OriginalError, PreviewError, Recorded, read_again};
 use tokio::time::{Instant, sleep};
 
 use crate::Ingest;
+use crate::filling_gaps::split_into_groups;
 use journal::Journal;
 
 /// The number of photos that are looked up in one round.
@@ -150,6 +155,7 @@ async fn read(ingest: &Ingest, id: FileHash) -> Result<Option<LibraryEdit>> {
             return Ok(None);
         };
         let past = Past::of(&view, &id)?;
+        let was_undone = was_undone(&view, &id)?;
         drop(view);
         let recorded = Recorded {
             id,
@@ -166,11 +172,21 @@ async fn read(ingest: &Ingest, id: FileHash) -> Result<Option<LibraryEdit>> {
             &zone(&here),
         );
         match read {
-            Ok(metadata) => Ok(Some(LibraryEdit::Reread {
-                revision: READING_REVISION,
-                photos: vec![id],
-                metadata: metadata.map(Box::new),
-            })),
+            Ok(reading) => {
+                let better = reading.metadata.clone().filter(|_| !was_undone);
+                let title = &better.as_ref().unwrap_or(&photo.metadata).title;
+                let details = details::new_in(&reading, &photo, &added, &past, title);
+                let unchanged = details.as_ref().map(|_| Metadata {
+                    exif: Vec::new(),
+                    ..photo.metadata.clone()
+                });
+                Ok(Some(LibraryEdit::Reread {
+                    revision: READING_REVISION,
+                    photos: vec![id],
+                    metadata: better.or(unchanged).map(Box::new),
+                    details: details.map(Box::new),
+                }))
+            }
             Err(PreviewError::Original(
                 OriginalError::NotFound { .. } | OriginalError::Damaged { .. },
             )) => Ok(None),
@@ -180,6 +196,18 @@ async fn read(ingest: &Ingest, id: FileHash) -> Result<Option<LibraryEdit>> {
     let read = read.await?;
     sleep(started_at.elapsed()).await;
     Ok(read)
+}
+
+/// Whether a person has undone an earlier reading of this photo.
+fn was_undone(view: &View, id: &FileHash) -> Result<bool> {
+    let history = view.history(id)?;
+    let mut readings = history
+        .iter()
+        .filter(|entry| matches!(entry.what, HistoryEvent::Reread(..)));
+    Ok(readings.any(|reading| {
+        let undoing = HistoryEvent::Undone { edit: reading.edit };
+        history.iter().any(|entry| entry.what == undoing)
+    }))
 }
 
 /// The time zone in which dates in UTC are read: the household's, or else this device's. The zone of the device that
@@ -223,6 +251,7 @@ async fn write(ingest: &Ingest, journal: &mut Journal) -> Result<()> {
             revision: READING_REVISION,
             photos: photos.to_vec(),
             metadata: None,
+            details: None,
         };
         edit.encode()
     });
@@ -230,12 +259,14 @@ async fn write(ingest: &Ingest, journal: &mut Journal) -> Result<()> {
         send(ingest, vec![payload]).await?;
     }
     let found = better.len();
-    for payloads in better.chunks(EDITS_PER_BATCH) {
-        send(ingest, payloads.to_vec()).await?;
+    // Captions and tags can make edits large.
+    let batches = better.chunks(EDITS_PER_BATCH).map(<[_]>::to_vec);
+    for payloads in Vec::from_iter(batches.flat_map(split_into_groups)) {
+        send(ingest, payloads).await?;
     }
     tracing::info!(
         photos = found,
-        "better dates, places or sizes were found for photos of an earlier version"
+        "better details were found for photos of an earlier version"
     );
     journal.clear()
 }

@@ -131,7 +131,7 @@ fn is_untouched(view: &View, photo: &PhotoFile) -> Result<bool> {
             HistoryEvent::Added
                 | HistoryEvent::AddedAgain
                 | HistoryEvent::Found(_)
-                | HistoryEvent::Reread(_)
+                | HistoryEvent::Reread(..)
                 | HistoryEvent::FileChanged(_)
         )
     }))

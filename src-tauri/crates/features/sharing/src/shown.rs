@@ -1,9 +1,10 @@
 //! Turns a published photo into the record from which previews and copies are made for other people.
 
 use kinfolio_catalog::narrowing::has_nothing_removed;
-use kinfolio_catalog::{FileHash, PhotoFile, PublishedPhoto, View, version};
+use kinfolio_catalog::{FileHash, PhotoChange, PhotoFile, PublishedPhoto, View, version};
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
+use kinfolio_core::reading::earlier_values::Past;
 use kinfolio_stores::read_own_values;
 
 /// A photo as other people get it.
@@ -67,13 +68,21 @@ impl Shown {
             return Ok(false);
         }
         // The ledger has a sidecar's caption and position. The file may have others, which the family has never seen.
-        if view
+        let has_sidecar = view
             .added(&left.file)?
-            .is_some_and(|added| added.into_values().has_sidecar)
-        {
+            .is_some_and(|added| added.into_values().has_sidecar);
+        // Only the file tells whether a removed tag was inside it, or a caption that a later reading has found.
+        let lacks_tag = |tags: &[String]| tags.iter().any(|tag| !now.tags.contains(tag));
+        let is_lost = |found: &PhotoChange| {
+            found.caption.iter().any(|caption| *caption != left.caption)
+                || found.title.iter().any(|title| *title != now.title)
+                || lacks_tag(&found.add_tags)
+        };
+        if has_sidecar || Past::of(view, &now.id)?.values_from_files().any(is_lost) {
             let inside = read_own_values(&core.stores().originals, left.file, &self.photo.name);
             return Ok(inside.is_some_and(|inside| {
-                has_nothing_removed(&version::checked(inside), &left, &now)
+                let inside = version::checked(inside);
+                has_nothing_removed(&inside, &left, &now) && !lacks_tag(&inside.tags)
             }));
         }
         Ok(true)

@@ -5,7 +5,7 @@
 //! spread: "Skiing" on the photos of one week is a caption, but "Shot by Acme" on nearly all photos of a camera for a
 //! year is not.
 
-use kinfolio_formats::details::words::is_camera_default;
+use kinfolio_formats::details::machine_texts::is_camera_default;
 
 use crate::folders::OCCASION_DAYS;
 use crate::hashing::HashMap;

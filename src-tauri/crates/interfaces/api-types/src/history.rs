@@ -140,11 +140,11 @@ impl HistoryItem {
                 undone = Some(edit.to_string());
                 "undone"
             }
-            HistoryEvent::Reread(metadata) => {
+            HistoryEvent::Reread(metadata, details) => {
                 change = Some(ChangeBody {
                     taken_at: Some(metadata.taken.at.known_part()),
                     position: metadata.position.map(|at| Some([at.lat, at.lon])),
-                    ..ChangeBody::default()
+                    ..details.as_deref().map(ChangeBody::from).unwrap_or_default()
                 });
                 "reread"
             }

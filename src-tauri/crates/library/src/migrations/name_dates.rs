@@ -4,7 +4,7 @@
 //! versions recorded the modification time as the source of the date, and such a photo counts as undated. The records
 //! have all that is needed, so no original is read.
 
-use kinfolio_catalog::{LibraryEdit, NAME_DATE_REVISION, READING_REVISION, View};
+use kinfolio_catalog::{LibraryEdit, NAME_DATE_REVISION, View};
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
 use kinfolio_core::writing::submit::{send, undoable_context};
@@ -45,12 +45,13 @@ fn edits(view: &View) -> Result<Vec<LibraryEdit>> {
                 continue;
             };
             // `ingest/reread.rs` reads a photo with a lower revision again, and so dates it. A photo with a higher
-            // revision was dated here before, and a person has undone that.
-            if view.snapshot().reading_revision(&photo.id)? == Some(READING_REVISION) {
+            // revision was dated before, and a person has undone that.
+            if view.snapshot().reading_revision(&photo.id)? == Some(NAME_DATE_REVISION - 1) {
                 edits.push(LibraryEdit::Reread {
                     revision: NAME_DATE_REVISION,
                     photos: vec![photo.id],
                     metadata: Some(Box::new(metadata)),
+                    details: None,
                 });
             }
         }

@@ -13,5 +13,7 @@ pub mod old_raw;
 pub mod other_video;
 pub mod photoshop;
 pub(crate) mod png_profiles;
+mod sony_clip;
 pub mod tiff;
 pub(crate) mod tiff_directories;
+mod video_texts;

@@ -11,10 +11,13 @@
 //! All values are limited, because files can contain anything. This module does not depend on the catalogue or on how
 //! the details are used.
 //!
-//! A title without a caption becomes the caption, because it is the only text that the photo has.
+//! A photo has two texts, a caption and a title. A headline stands in for a missing title. A missing caption is taken
+//! from a comment, or else from a headline beside the title. Failing that, the title becomes the caption, because it is
+//! the only text that the photo has.
 
 mod album_place;
 mod library_entry;
+pub mod machine_texts;
 mod removed;
 pub mod words;
 
@@ -115,7 +118,13 @@ pub struct Account {
     /// The caption in Picasa's notes, which share this account with Takeout's JSON.
     pub(crate) picasa_caption: Option<String>,
     /// The title.
-    pub title: Option<String>,
+    pub(crate) title: Option<String>,
+    /// The headline of IPTC, also in XMP.
+    pub(crate) headline: Option<String>,
+    /// A comment in a JPEG, PNG or video. Programs write these too, so a caption from any source counts more.
+    pub(crate) comment: Option<String>,
+    /// What the camera has written in place of a caption, such as `dav`. Programs copy it into their own captions.
+    pub camera_note: Option<String>,
     /// The name of a place, as somebody typed it.
     pub typed_place: Option<String>,
     pub(crate) rating: Option<u8>,
@@ -184,16 +193,38 @@ impl Account {
         self
     }
 
-    /// The caption, or else the title, unless Kinfolio has written that there is no caption.
-    pub(crate) fn caption_or_title(&self) -> Option<&String> {
-        self.caption
+    /// The caption and the title, which can be the same. Nothing stands in for one that Kinfolio has marked as removed.
+    pub fn texts(&self) -> (Option<&String>, Option<&String>) {
+        let headline = self.headline.as_ref();
+        let title = self
+            .title
             .as_ref()
-            .or(self.title.as_ref().filter(|_| !self.removed.caption))
+            .or(headline.filter(|_| !self.removed.title));
+        let other = self.comment.as_ref().or(headline).or(title);
+        let caption = self
+            .caption
+            .as_ref()
+            .or(other.filter(|_| !self.removed.caption));
+        (caption, title)
+    }
+
+    /// Drops the texts of a file that its camera or a program has written.
+    pub(crate) fn without_machine_texts(mut self) -> Account {
+        for text in [&mut self.caption, &mut self.title, &mut self.headline] {
+            text.take_if(|text| machine_texts::is_camera_default(text));
+        }
+        self.comment
+            .take_if(|text| machine_texts::is_program_comment(text));
+        self
     }
 
     /// Fills missing values from a source with lower precedence.
     pub fn or(mut self, mut weaker: Account) -> Account {
         self.removed.apply(&mut weaker);
+        self.camera_note = self.camera_note.or(weaker.camera_note);
+        for caption in [&mut self.caption, &mut weaker.caption] {
+            caption.take_if(|text| self.camera_note.as_ref() == Some(&*text));
+        }
         self.removed = self.removed.and(weaker.removed);
         self.people_tags.extend(weaker.people_tags);
         self.tags.extend(weaker.tags);
@@ -207,6 +238,8 @@ impl Account {
         }
         self.caption = self.caption.or(weaker.caption);
         self.title = self.title.or(weaker.title);
+        self.headline = self.headline.or(weaker.headline);
+        self.comment = self.comment.or(weaker.comment);
         self.typed_place = self.typed_place.or(weaker.typed_place);
         self.rating = self.rating.or(weaker.rating);
         self.favorite |= weaker.favorite;
@@ -253,8 +286,14 @@ impl DetailSources {
         let mut overruled_captions =
             words::distinct(listed.into_iter().flatten().cloned().collect());
         let all = self.sidecar.or(self.embedded).or(self.takeout);
-        let caption = all.caption_or_title().cloned();
-        overruled_captions.retain(|other| Some(other) != caption.as_ref() && !all.removed.caption);
+        let (caption, title) = all.texts();
+        let (caption, title) = (caption.cloned(), title.cloned());
+        overruled_captions.retain(|other| {
+            ![&caption, &all.camera_note]
+                .iter()
+                .any(|text| text.as_ref() == Some(other))
+                && !all.removed.caption
+        });
         let mut tags = words::united_tags(all.tags, all.keywords);
         tags.retain(|tag| !all.people_tags.contains(tag));
         Described {
@@ -262,7 +301,7 @@ impl DetailSources {
             albums: words::distinct(all.albums),
             people: words::distinct(all.people),
             // Windows writes the same text into both.
-            title: all.title.filter(|title| Some(title) != caption.as_ref()),
+            title: title.filter(|title| Some(title) != caption.as_ref()),
             caption,
             overruled_captions,
             typed_place: all.typed_place,

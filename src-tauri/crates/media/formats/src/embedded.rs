@@ -3,6 +3,7 @@
 //! Sources: XMP specification part 3 (storage in files); Adobe Photoshop file formats (image resources). Other
 //! modules parse the data.
 
+mod comments;
 pub mod embed;
 mod png;
 
@@ -14,9 +15,10 @@ use jxl_oxide::{AuxBoxData, JxlImage, JxlThreadPool};
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_messages::Message;
 
+use crate::containers::movie::Movie;
 use crate::containers::photoshop::{Document, IPTC_RESOURCE, resources};
 use crate::containers::{chunks, isobmff, jpeg, png_profiles, tiff};
-use crate::details::{Account, words};
+use crate::details::Account;
 use crate::sniff::Format;
 use crate::xmp::writer::{drawn, with_faces_only};
 use crate::{exif, messages};
@@ -37,8 +39,8 @@ struct Packets<'a> {
     iptc: Option<Cow<'a, [u8]>>,
 }
 
-/// Reads the XMP and IPTC data of a file in this format, and fills missing values from the texts in EXIF. Also
-/// returns a warning for the user.
+/// Reads the XMP and IPTC data of a file in this format, and fills missing values from the texts in EXIF and
+/// from comments. Also returns a warning for the user.
 pub fn read(bytes: &[u8], format: Format, exif: Account) -> (Account, Option<Message>) {
     let texts = match format {
         Format::Png => {
@@ -46,10 +48,10 @@ pub fn read(bytes: &[u8], format: Format, exif: Account) -> (Account, Option<Mes
         }
         _ => None,
     };
-    let (mut account, warning) = said(
-        || packets(bytes, format),
-        exif.or(texts.unwrap_or_default()),
-    );
+    let older = exif
+        .or(texts.unwrap_or_default())
+        .or(comments::read(bytes, format));
+    let (mut account, warning) = said(|| packets(bytes, format), older);
     // An editor that keeps the packet may have rotated or cropped the picture itself.
     account
         .adjustments
@@ -78,36 +80,39 @@ fn xmp_packets(bytes: &[u8]) -> Vec<Cow<'_, [u8]>> {
     catch_unwind(|| packets(bytes, crate::sniff::sniff(bytes).format).xmp).unwrap_or_default()
 }
 
-/// Parses an XMP packet that was already found, for example in a video.
-pub fn read_packet(packet: &[u8]) -> (Account, Option<Message>) {
+/// Reads the XMP of a video, and fills missing values from the texts in its container.
+pub fn read_movie(movie: &Movie) -> (Account, Option<Message>) {
     let found = || Packets {
-        xmp: vec![Cow::Borrowed(packet)],
+        xmp: Vec::from_iter(movie.xmp.as_deref().map(Cow::Borrowed)),
         iptc: None,
     };
-    said(found, Account::default())
+    said(found, movie.words.clone())
 }
 
-fn said<'a>(find: impl FnOnce() -> Packets<'a>, exif: Account) -> (Account, Option<Message>) {
+fn said<'a>(find: impl FnOnce() -> Packets<'a>, older: Account) -> (Account, Option<Message>) {
     let reading = AssertUnwindSafe(|| {
         let packets = find();
         let mut account = Account::default();
         let mut fault = None;
         for packet in &packets.xmp {
             match xmp::read(packet) {
-                Ok(said) => account = account.or(said),
+                Ok(said) => account = account.or(said.without_machine_texts()),
                 Err(error) => fault = Some(messages::XMP_DAMAGED.with("error", error)),
             }
         }
-        let iptc = packets.iptc.map(|bytes| iptc::read(&bytes));
+        let iptc = packets
+            .iptc
+            .map(|bytes| iptc::read(&bytes).without_machine_texts());
         (account.or(iptc.unwrap_or_default()), fault)
     });
-    let (account, fault) = catch_unwind(reading)
+    let (mut account, fault) = catch_unwind(reading)
         .unwrap_or_else(|_| (Account::default(), Some(messages::XMP_LOST.into())));
-    let mut account = account.or(exif);
-    for text in [&mut account.caption, &mut account.title] {
-        text.take_if(|text| words::is_camera_default(text));
+    let older = older.without_machine_texts();
+    // Windows copies a title into every field for a caption, but writes a comment only into EXIF.
+    if older.caption.is_some() && account.caption == older.title {
+        account.caption = None;
     }
-    (account, fault)
+    (account.or(older), fault)
 }
 
 fn packets(bytes: &[u8], format: Format) -> Packets<'_> {

@@ -25,7 +25,7 @@ pub fn containers(bytes: &[u8]) {
         movie::read(&mut Cursor::new(bytes)),
         picture::of_movie(&mut Cursor::new(bytes)),
         motion::find(bytes),
-        other_video::created(bytes),
+        (other_video::read(bytes), other_video::beside(bytes)),
         old_raw::is_cut(bytes),
         isobmff::is_video(&isobmff::whole_boxes(bytes)),
         jpeg::without_stray_bytes(bytes),

@@ -15,6 +15,7 @@ use crate::{taken, text};
 const CHARSET: (u8, u8) = (1, 90);
 const TITLE: (u8, u8) = (2, 5);
 const KEYWORD: (u8, u8) = (2, 25);
+const HEADLINE: (u8, u8) = (2, 105);
 const CAPTION: (u8, u8) = (2, 120);
 /// The spot, the city, the region and the country.
 const PLACE: [(u8, u8); 4] = [(2, 92), (2, 90), (2, 95), (2, 101)];
@@ -52,6 +53,7 @@ pub(crate) fn read(bytes: &[u8]) -> Account {
         keywords: words::distinct(keywords.collect()),
         caption: caption(CAPTION),
         title: caption(TITLE),
+        headline: caption(HEADLINE),
         typed_place: words::place(PLACE.map(caption)),
         ..Account::default()
     }
@@ -69,6 +71,7 @@ pub(crate) fn corrected(bytes: &[u8], corrections: Corrections<'_>) -> Vec<u8> {
         CHARSET => None,
         CAPTION if corrections.caption.is_some() => None,
         TITLE if corrections.title.is_some() => None,
+        HEADLINE if corrections.drops_headline => None,
         (2, 26 | 27 | 90 | 92 | 95 | 100 | 101) if corrections.position.is_some() => None,
         _ if CREATED.contains(&name) && corrections.taken.is_some() => None,
         _ if describes_photo(name) => Some((name, in_utf8(of_description, value))),
@@ -106,7 +109,7 @@ pub(crate) fn corrected(bytes: &[u8], corrections: Corrections<'_>) -> Vec<u8> {
 /// Whether people type this data set for each photo. Others, such as a copyright with `©`, often come from another
 /// program with another encoding.
 fn describes_photo(name: (u8, u8)) -> bool {
-    [TITLE, KEYWORD, CAPTION].contains(&name) || PLACE.contains(&name)
+    [TITLE, HEADLINE, KEYWORD, CAPTION].contains(&name) || PLACE.contains(&name)
 }
 
 /// The encoding of the chosen texts. `ESC % G` declares UTF-8, but most programs declare nothing.
@@ -161,7 +164,7 @@ mod tests {
         fn check(sets: &[Vec<u8>], keywords: &[&str], caption: Option<&str>) {
             let account = read(&sets.concat());
             assert_eq!(account.keywords, keywords);
-            assert_eq!(account.caption_or_title().map(String::as_str), caption);
+            assert_eq!(account.texts().0.map(String::as_str), caption);
         }
         let utf8 = set(CHARSET, b"\x1b%G");
         let cafe = "Café".as_bytes();
@@ -216,6 +219,7 @@ mod tests {
             position: None,
             caption: None,
             title: None,
+            drops_headline: false,
         };
         for sets in [corrected(&old, nothing), old] {
             let account = read(&sets);

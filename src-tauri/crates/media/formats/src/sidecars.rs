@@ -3,6 +3,7 @@
 use bytes::Bytes;
 use kinfolio_messages::MessageText;
 
+use crate::containers::movie::Movie;
 use crate::details::{Account, DetailSources, LibraryEntry};
 use crate::messages;
 use crate::taken::Evidence;
@@ -20,8 +21,8 @@ pub struct SidecarDetails {
     pub warnings: Vec<kinfolio_messages::Message>,
     /// The whole XMP sidecar, packed.
     pub kept: Option<Bytes>,
-    /// When a camcorder recorded the video.
-    pub recorded: Option<Evidence>,
+    /// What the camera has written about the video.
+    pub recorded: Movie,
     /// What another program's library says about the other files of the photo.
     pub grouping: kinfolio_metadata::Grouping,
     /// Whether an export's list about the photo or its album is among the files. Google's Locked Folder is no album.

@@ -75,7 +75,10 @@ fn is_wanted(namespace: Namespace, local: &str) -> bool {
                     | "GPSAltitudeRef"
                     | "DateTimeOriginal"
             )
-            | (Photoshop, "DateCreated" | "City" | "State" | "Country")
+            | (
+                Photoshop,
+                "DateCreated" | "Headline" | "City" | "State" | "Country"
+            )
             | (IptcCore, "Location")
             | (Tiff, "Orientation" | "Make" | "Model")
             | (Iptc, "PersonInImage" | "LocationCreated" | "LocationShown")
@@ -142,12 +145,7 @@ impl Properties {
         if let Some(stars) = self.number(Namespace::Xmp, "Rating") {
             return words::stars(stars);
         }
-        // Windows uses percentages: 1, 25, 50, 75 and 99 are one to five stars.
-        let percent = self.number(Namespace::Microsoft, "Rating")?;
-        (1.0..=100.0)
-            .contains(&percent)
-            .then(|| words::stars((percent / 25.0).round() + 1.0))
-            .flatten()
+        words::stars_of_percent(self.number(Namespace::Microsoft, "Rating")?)
     }
 
     fn position(&self) -> Option<Position> {
@@ -268,6 +266,9 @@ fn account(xmp: &Properties) -> Account {
         people: xmp.people(),
         caption: xmp.caption(Namespace::Dc, "description"),
         title: xmp.caption(Namespace::Dc, "title"),
+        headline: xmp.caption(Namespace::Photoshop, "Headline"),
+        comment: None,
+        camera_note: None,
         typed_place: xmp.typed_place().filter(|_| !removed.position),
         rating: xmp.rating(),
         camera_make: xmp.text(Namespace::Tiff, "Make").and_then(words::name),

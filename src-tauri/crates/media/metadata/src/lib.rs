@@ -24,11 +24,11 @@ pub use grouping::{Grouping, Variant};
 pub use reframing::{Frame, PictureEdit, Reframing};
 pub use wall_time::{ParseMonthError, ParseTimeError, Precision, WallTime, YearMonth};
 
-/// The revision of the rules by which this version reads dates, places and sizes from files. Increase it if they give
-/// better values for existing photos, and increase the catalogue's format with it.
-pub const READING_REVISION: u32 = 2;
+/// The revision of the rules by which this version reads dates, places, sizes and texts from files. Increase it if
+/// they give better values for existing photos, and increase the catalogue's format with it.
+pub const READING_REVISION: u32 = 4;
 
-/// The revision of a photo that was dated by its name afterwards. The next [`READING_REVISION`] has to be higher.
+/// The revision of a photo that was read with revision 2, and was dated by its name afterwards.
 pub const NAME_DATE_REVISION: u32 = 3;
 
 /// Names of the JSON about an album in a Takeout, without `.json`, in the languages of Google Photos.

@@ -31,7 +31,7 @@ pub use enlargement::is_enlargement;
 pub use heif::hevc_size;
 pub use jpeg::scalable_size as jpeg_size;
 pub use jpeg::{encode_rgb, is_adobe_rgb};
-pub use still::jpeg_dimensions;
+pub use still::{has_code_points, jpeg_dimensions};
 
 use kinfolio_common::limits::PIXELS_MAX;
 use kinfolio_messages::Message;

@@ -24,5 +24,5 @@ pub use original_store::{
 };
 pub use preview_store::{PREVIEW_REVISION, PreviewError, PreviewSize, PreviewStore, Renewed};
 pub use reread::{
-    Recorded, dated_by_name, read_again, read_contents, read_own_values, read_unrecorded,
+    Reading, Recorded, dated_by_name, read_again, read_contents, read_own_values, read_unrecorded,
 };

@@ -217,9 +217,10 @@ pub(crate) fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> R
         }
         warnings.extend(facts.metadata.warnings.drain(..).chain(fault));
     }
-    let movie = movie(source, sniffed.format).unwrap_or_default();
-    if let Some(packet) = &movie.xmp {
-        let (embedded, fault) = embedded::read_packet(packet);
+    let mut movie = movie(source, sniffed.format).unwrap_or_default();
+    movie.take_beside(recorded);
+    if matches!(sniffed.format, Format::IsoVideo | Format::Video) {
+        let (embedded, fault) = embedded::read_movie(&movie);
         details.embedded = embedded;
         warnings.extend(fault);
     }
@@ -235,7 +236,7 @@ pub(crate) fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> R
             xmp.camera_make.clone(),
         );
     }
-    facts.date_sources.video = movie.created.or(recorded);
+    facts.date_sources.video = movie.created;
     facts.date_sources.video_duration_ms = movie.duration_ms;
     details.add_dates_to(&mut facts.date_sources);
     Read {
@@ -338,11 +339,7 @@ fn creation_time(png: &[u8]) -> Option<Evidence> {
 
 pub(crate) fn movie(source: &Source, format: Format) -> Option<Movie> {
     if format == Format::Video {
-        let created = other_video::created(&source.read(other_video::HEAD_MAX).ok()?);
-        return Some(Movie {
-            created,
-            ..Movie::default()
-        });
+        return Some(other_video::read(&source.read(other_video::HEAD_MAX).ok()?));
     }
     if format != Format::IsoVideo {
         return None;

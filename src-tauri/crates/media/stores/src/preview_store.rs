@@ -30,7 +30,7 @@ const PREVIEWS: &str = "thumbs";
 /// The revision of the rules by which previews are drawn. It is part of their addresses, because browsers keep each of
 /// these for a year. The first released version had revision 1. If you increase it, say in
 /// `redraw::is_drawn_differently` which previews change.
-pub const PREVIEW_REVISION: u8 = 3;
+pub const PREVIEW_REVISION: u8 = 4;
 
 /// The file in [`PREVIEWS`] with the revision of all previews, and up to which block of the ledger.
 const RENEWED: &str = "renewed";

@@ -42,6 +42,14 @@ pub(crate) fn has_better_picture(mime: &str, source: &mut Source) -> bool {
 /// Whether a preview of this revision shows a file of this type smaller, in other colours, or turned otherwise.
 pub(crate) fn is_drawn_differently(revision: u8, mime: &str, source: &mut Source) -> bool {
     match mime {
+        "image/png"
+            if source
+                .head()
+                .is_ok_and(|head| preview::has_code_points(&head)) =>
+        {
+            true
+        }
+        _ if revision > 2 => false,
         _ if has_better_picture(mime, source) => true,
         _ if revision > 1 => false,
         "image/avif" => true,

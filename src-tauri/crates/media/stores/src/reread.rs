@@ -27,6 +27,9 @@ use crate::redraw::has_better_picture;
 /// Maximum difference of local times: a full day between the earliest and the latest time zone, and two hours.
 const APART_MS: i64 = 26 * 3_600_000;
 
+/// From this revision on, positions, sizes and warnings were read as they are today.
+const SETTLED_REVISION: u32 = 2;
+
 const NOON_MS: i64 = 12 * 3_600_000;
 
 /// What an earlier version recorded about a file.
@@ -46,8 +49,18 @@ pub struct Recorded<'a> {
     pub sidecar: Option<&'a [u8]>,
 }
 
-/// Reads a stored original again, and makes its previews if it has none. Returns `None` if nothing is better than what
-/// is recorded. EXIF fields are returned only if none are recorded. `zone` is for dates in UTC.
+/// What this version reads from a file and its XMP sidecar.
+#[derive(Debug)]
+pub struct Reading {
+    /// `None` if nothing is better than what is recorded. It has EXIF fields only if none are recorded.
+    pub metadata: Option<Metadata>,
+    /// All that people have recorded in them.
+    pub described: Described,
+    /// What the camera has written in place of a caption.
+    pub camera_note: Option<String>,
+}
+
+/// Reads a stored original again, and makes its previews if it has none. `zone` is for dates in UTC.
 ///
 /// # Errors
 /// The original is missing or damaged, or the previews cannot be stored.
@@ -56,7 +69,7 @@ pub fn read_again(
     previews: &PreviewStore,
     recorded: &Recorded<'_>,
     zone: &TimeZone,
-) -> Result<Option<Metadata>, PreviewError> {
+) -> Result<Reading, PreviewError> {
     let id = recorded.id;
     let size = originals.len(&id)?.ok_or(OriginalError::NotFound { id })?;
     if original_check::inspect(originals, id, size).is_some() {
@@ -71,7 +84,17 @@ pub fn read_again(
         .sidecar;
     let sniffed = read.sniffed;
     let duration_ms = read.movie.duration_ms;
+    let described = read.details.clone().united();
+    let camera_note = read.details.embedded.camera_note.clone();
+    let reading = |now: Metadata| Reading {
+        metadata: is_better(&now, known).then_some(now),
+        described,
+        camera_note,
+    };
     let mut now = combined(read, recorded, zone);
+    if known.revision >= SETTLED_REVISION {
+        return Ok(reading(only_later_gains(now, known)));
+    }
     let is_pictureless = known.thumbhash.is_empty() || known.width == 0;
     let was_drawn_wrong = known.revision == 0 && sniffed.format == Format::Avif
         || has_better_picture(&now.mime, &mut source);
@@ -88,8 +111,25 @@ pub fn read_again(
             now.warnings.clone_from(&known.warnings);
         }
     }
-    let is_better = is_better(&now, known);
-    Ok(is_better.then_some(now))
+    Ok(reading(now))
+}
+
+/// The record with what has been read better since [`SETTLED_REVISION`]: cameras and times of videos, and dates in
+/// names. The rest stays, such as the warning that a file is cut off, or a position that a sidecar has removed.
+fn only_later_gains(now: Metadata, known: &Metadata) -> Metadata {
+    use TakenSource::{ExifModified, FileName, FileTime, FolderName, Video};
+    let is_open = matches!(
+        known.taken.source,
+        Video | FileName | ExifModified | FolderName | FileTime
+    );
+    Metadata {
+        taken: if is_open { now.taken } else { known.taken },
+        camera_make: or(known.camera_make.clone(), Some(now.camera_make)),
+        camera_model: or(known.camera_model.clone(), Some(now.camera_model)),
+        exif: Vec::new(),
+        revision: READING_REVISION,
+        ..known.clone()
+    }
 }
 
 /// The record of an undated photo with a date, if its name has the same day as its file's time. No file is read.
@@ -213,7 +253,9 @@ fn combined(read: Read, recorded: &Recorded<'_>, zone: &TimeZone) -> Metadata {
     let said = details.sidecar.or(details.embedded);
     // A title that came alone has become the caption.
     let title = said
-        .title
+        .texts()
+        .1
+        .cloned()
         .filter(|title| !recorded.caption.is_empty() && title != recorded.caption);
     let is_known = sniffed.kind != Kind::File;
     let exif::Facts {
@@ -347,10 +389,21 @@ fn taken(
     {
         return known;
     }
+    // The name has only the day, and the file's own time has given the rest.
+    let is_coarser =
+        now.at.precision > known.at.precision && now.at.possible_ms().contains(&known.at.wall_ms);
+    if knew_zones && is_coarser && now.source == known.source {
+        return known;
+    }
     let is_guess = |source| matches!(source, TakenSource::FileTime | TakenSource::ExifModified);
     let is_future = known.at.wall_ms > recorded.added_ms + APART_MS;
+    // A number in the name was taken for milliseconds. The file's own time is lost, so the photo has no date then.
+    let is_number =
+        known.source == TakenSource::FileName && recorded.name.contains(&format!("{known_ms:013}"));
     match (is_guess(now.source), is_guess(known.source)) {
-        (true, false) if is_future => sources.best(&file(time(recorded.added_ms)), position),
+        (true, false) if is_future || is_number => {
+            sources.best(&file(time(recorded.added_ms)), position)
+        }
         (true, false) => known,
         _ if now.at.wall_ms == known.at.wall_ms && now.at.precision == known.at.precision => {
             Taken {

@@ -154,7 +154,13 @@ impl<'t> Replay<'t> {
                 revision,
                 photos,
                 metadata,
-            } => self.reread(place, revision, &photos, metadata.as_deref(), payload),
+                details,
+            } => {
+                let read = metadata
+                    .as_deref()
+                    .map(|metadata| (metadata, details.as_deref()));
+                self.reread(place, revision, &photos, read, payload)
+            }
             LibraryEdit::Drawn(id, drawing) => self.drawn(place, &id, drawing, payload),
             LibraryEdit::LabelMade { list, label } => self.make(place, list, &label, payload),
             LibraryEdit::LabelMoved(moved) => self.relabel(place, moved, payload),

@@ -405,8 +405,8 @@ pub(super) enum HistoryKind {
     /// The file was imported again with other details; these are in the table of edits.
     Found(PreviousValues),
     /// A later version has read the file again; the result is in the table of edits. Contains the position of the edit
-    /// that had done so before.
-    Reread(Option<EditPosition>),
+    /// that had done so before, and what its details have replaced.
+    Reread(Option<EditPosition>, PreviousValues),
     /// Some of its labels were renamed; the details are in the table of edits.
     Relabelled(PreviousValues),
     /// This edit was undone.

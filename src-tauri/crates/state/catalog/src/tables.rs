@@ -14,7 +14,7 @@ use crate::storage::{self, AnyTable, Key, ReadableTable as _, Table, TableDefini
 
 /// The version of the tables and rows. Catalogues with another version are rebuilt. Unlike
 /// [`storage::FILE_FORMAT`], it is a part of the state hash.
-pub(super) const FORMAT: u64 = 35;
+pub(super) const FORMAT: u64 = 36;
 
 pub(super) type Id = &'static [u8; 32];
 pub(super) type Device = &'static [u8; 16];

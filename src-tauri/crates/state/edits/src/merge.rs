@@ -6,6 +6,7 @@
 
 mod labels;
 mod previous_values;
+mod reread;
 mod trash;
 mod versions;
 

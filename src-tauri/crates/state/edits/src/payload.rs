@@ -64,6 +64,9 @@ pub enum LibraryEdit {
         photos: Vec<FileHash>,
         /// What was read; `None` if nothing is better than before. Without EXIF fields, the existing ones stay.
         metadata: Option<Box<Metadata>>,
+        /// Only with `metadata`: the tags, stars and texts that were not read before.
+        /// [`Annotations::take_reread`](crate::merge::Annotations::take_reread) says which of them count.
+        details: Option<Box<PhotoChange>>,
     },
     /// The picture of a photo that [is undrawn](Metadata::is_undrawn) was decoded. Any other stays as it is. It is no
     /// work on the photo, and cannot be undone.

@@ -293,8 +293,8 @@ pub enum HistoryEvent {
     /// The file was imported again with these details. They filled empty values; different ones are kept beside the
     /// existing values.
     Found(Box<PhotoChange>),
-    /// A later version has read the file again, with this result.
-    Reread(Box<Metadata>),
+    /// A later version has read the file again, with this result and these new tags, stars and texts.
+    Reread(Box<Metadata>, Option<Box<PhotoChange>>),
     /// The photo was changed.
     Changed {
         /// The change.

@@ -97,6 +97,11 @@ pub(super) fn read(
     );
     add(&people, |entry, name| entry.people.push(name))?;
 
+    // Photos has stars from macOS 27 on.
+    optional(add(
+        &format!("SELECT Z_PK, CAST(ZRATING AS TEXT) FROM {assets} WHERE ZRATING > 0"),
+        |entry, stars| entry.rating = stars.parse().ok(),
+    ))?;
     // Apple calls a burst an avalanche.
     optional(add(
         &format!("SELECT Z_PK, ZAVALANCHEUUID FROM {assets}"),

@@ -65,7 +65,9 @@ fn reread_with(
         sidecar: prepared.described.sidecar.as_deref(),
     };
     let zone = TimeZone::get("Europe/Berlin").unwrap();
-    read_again(&house.originals, &house.previews, &recorded, &zone).unwrap()
+    read_again(&house.originals, &house.previews, &recorded, &zone)
+        .unwrap()
+        .metadata
 }
 
 #[test]
@@ -192,6 +194,54 @@ fn the_second_release_keeps_what_sidecars_and_time_zones_gave() {
 }
 
 #[test]
+fn dates_from_names_are_corrected_and_warnings_stay() {
+    use TakenSource::{FileName, FileTime};
+    let plain = jpeg(&quarters(64, 48), 64, 48);
+    for (name, at, source, expect) in [
+        (
+            "2019-7-4.jpg",
+            "2021-03-01T10:00:00+01:00",
+            FileTime,
+            Some(("2019-07-04", FileName)),
+        ),
+        (
+            "2025-08-15 下午3.24.05.jpg",
+            "2025-08-15T03:24:05-00:00",
+            FileName,
+            Some(("2025-08-15T15:24:05-00:00", FileName)),
+        ),
+        (
+            "60912_1702264518830_5120771_n.jpg",
+            "2023-12-11T04:15:18.830+01:00",
+            FileName,
+            Some(("2026-09-13T13:46:40+02:00", FileTime)),
+        ),
+        // The file's own time has given the hour.
+        (
+            "IMG-20190721-WA0001.jpg",
+            "2019-07-21T15:30:00+02:00",
+            FileName,
+            None,
+        ),
+    ] {
+        let now = reread(name, &plain, |known| {
+            let at = at.parse().unwrap();
+            (known.revision, known.taken) = (2, Taken { at, source });
+            known
+                .warnings
+                .push(kinfolio_formats::messages::FILE_CUT.into());
+        });
+        assert!(now.iter().all(|now| now.warnings.len() == 1));
+        let now = now.map(|now| (now.taken.at.known_part(), now.taken.source));
+        assert_eq!(
+            now,
+            expect.map(|(at, source)| (at.to_owned(), source)),
+            "{name}"
+        );
+    }
+}
+
+#[test]
 fn positions_stay_unless_an_earlier_version_got_them_wrong() {
     let check = |lat: f64, lon: f64, expect: Position| {
         let recorded = Some(Position { lat, lon });
@@ -299,6 +349,47 @@ fn previews_are_drawn_again_if_this_version_draws_them_differently() {
         house.originals.remove(&id).unwrap();
         assert_eq!(renew(), Renewed::Missing);
     }
+}
+
+#[test]
+fn an_hdr_png_has_its_colours_and_its_earlier_previews_are_drawn_again() {
+    // The colour 200, 30, 30 of sRGB in BT.2020 with PQ, and with white at 203 cd/m².
+    let red = image::ImageBuffer::from_pixel(64, 48, image::Rgb([31_385, 19_921, 15_774]));
+    let png = encoded(
+        &image::DynamicImage::ImageRgb16(red),
+        image::ImageFormat::Png,
+    );
+    let chunk = b"cICP\x09\x10\0\x01";
+    let (head, rest) = png.split_at(33);
+    let png = [
+        head,
+        &4_u32.to_be_bytes(),
+        chunk,
+        &crc32(chunk).to_be_bytes(),
+        rest,
+    ]
+    .concat();
+    let house = House::new();
+    let prepared = house.import_one("a.png", &png);
+    let shown = house
+        .preview(&prepared, PreviewSize::Small)
+        .get_pixel(9, 9)
+        .0;
+    let mut channels = shown.into_iter().zip([200, 30, 30]);
+    assert!(
+        channels.all(|(one, other)| one.abs_diff(other) < 6),
+        "{shown:?}"
+    );
+
+    house.previews.remove(&prepared.id).unwrap();
+    let old = released(&jpeg(&[9; 32 * 24 * 3], 32, 24));
+    for size in [PreviewSize::Small, PreviewSize::Large] {
+        assert!(house.previews.keep(&prepared.id, size, &old).unwrap());
+    }
+    let renewed = house
+        .previews
+        .renew(&prepared.id, &house.originals, &prepared.metadata);
+    assert_eq!(renewed.unwrap(), Renewed::Drawn);
 }
 
 #[test]

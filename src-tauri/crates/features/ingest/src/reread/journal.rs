@@ -84,6 +84,7 @@ mod tests {
             revision: 1,
             photos: vec![id],
             metadata: None,
+            details: None,
         };
         let mut journal = Journal::open(&path).unwrap();
         assert!(journal.is_empty());

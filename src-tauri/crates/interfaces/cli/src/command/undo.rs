@@ -55,7 +55,7 @@ fn describe(done: &UndoDone) -> String {
         (UndoneWhat::Added, _) if done.undone == 0 => "an import".to_owned(),
         (UndoneWhat::Added, _) => "an import; its photos are now in the trash".to_owned(),
         (UndoneWhat::Label, _) => relabelled(done.label.as_ref()),
-        _ if done.reread => "better dates and places from the files".to_owned(),
+        _ if done.reread => "better details from the files".to_owned(),
         (_, Some(change)) => changed(change).join(", "),
         (_, None) => "a change".to_owned(),
     };

@@ -1,16 +1,20 @@
-//! Metadata of videos: creation time, duration, position and camera. The media data is not read.
+//! Metadata of videos: creation time, duration, position, camera, and what people have written about them. The media
+//! data is not read.
 //!
 //! Sources: ISO/IEC 14496-12 (boxes); Apple, QuickTime File Format (user data, metadata keys); ISO 6709 annex H
 //! (positions as text); XMP specification part 3 (location of XMP).
 
+mod cameras;
 mod fragments;
+mod texts;
 
 use std::io::{self, Read, Seek, SeekFrom};
 
 use super::camera_clocks::{CANON, Clock};
-use super::isobmff::{boxes, child};
+use super::isobmff::child;
+use crate::details::Account;
 use crate::position::measured;
-use crate::taken::{self, Evidence};
+use crate::taken::Evidence;
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 use kinfolio_metadata::Position;
 
@@ -19,8 +23,8 @@ const MAX_BOXES: usize = 4096;
 const XMP_IDENTITY: [u8; 16] = [
     0xBE, 0x7A, 0xCF, 0xCB, 0x97, 0xA9, 0x42, 0xE8, 0x9C, 0x71, 0x99, 0x94, 0x91, 0xE3, 0xAF, 0xAC,
 ];
-/// Maximum number of keys in Apple's metadata.
-const KEYS_MAX: usize = 1024;
+/// How far the times that one camera writes for one moment can differ.
+const CLOCKS_APART_MS: u64 = 120_000;
 /// Seconds between 1904-01-01 and 1970-01-01.
 const MAC_EPOCH: i64 = 2_082_844_800;
 
@@ -43,9 +47,11 @@ pub struct Movie {
     pub content_id: Option<String>,
     /// An unparsed XMP packet.
     pub xmp: Option<Vec<u8>>,
+    /// The tags, stars and texts outside of XMP.
+    pub(crate) words: Account,
 }
 
-/// Reads `moov`, and XMP beside it, by seeking from box to box; `None` if there is no `moov`.
+/// Reads `moov`, and the XML and XMP beside it, by seeking from box to box; `None` if there is no `moov`.
 pub fn read(file: &mut (impl Read + Seek)) -> io::Result<Option<Movie>> {
     let end = file.seek(SeekFrom::End(0))?;
     let mut movie = Movie::default();
@@ -72,6 +78,7 @@ pub fn read(file: &mut (impl Read + Seek)) -> io::Result<Option<Movie>> {
             b"uuid" if next.read(file, next.body + 16)? == XMP_IDENTITY => {
                 movie.xmp = next.read(file, end)?.get(16..).map(<[u8]>::to_vec);
             }
+            b"meta" => movie.take_meta(&next.read(file, end)?),
             b"moof" => is_fragmented = true,
             _ => {}
         }
@@ -136,6 +143,25 @@ pub(crate) fn header(
 }
 
 impl Movie {
+    /// Adds what a camera has written about the video into a file beside it. Cameras use their names again, so a file
+    /// about another moment belongs to another video.
+    pub fn take_beside(&mut self, beside: Movie) {
+        let apart_ms = CLOCKS_APART_MS.saturating_add(self.duration_ms.unwrap_or(0));
+        let moments = self
+            .created
+            .and_then(Evidence::moment)
+            .zip(beside.created.and_then(Evidence::moment));
+        if moments.is_none_or(|(own, other)| own.abs_diff(other) <= apart_ms) {
+            self.take_missing(beside);
+        }
+    }
+
+    fn take_missing(&mut self, other: Movie) {
+        self.take_date(other.created);
+        self.make = self.make.take().or(other.make);
+        self.model = self.model.take().or(other.model);
+    }
+
     fn read_inside(
         &mut self,
         file: &mut (impl Read + Seek),
@@ -154,11 +180,10 @@ impl Movie {
                     clock.read(&body);
                 }
             } else if &next.name == b"uuid" && next.read(file, next.body + 16)? == CANON {
-                clock.read(
-                    next.read(file, limit)?
-                        .get(CANON.len()..)
-                        .unwrap_or_default(),
-                );
+                let body = next.read(file, limit)?;
+                let of_canon = body.get(CANON.len()..).unwrap_or_default();
+                clock.read(of_canon);
+                self.take_camera(of_canon);
             }
             at = next.end;
         }
@@ -171,15 +196,16 @@ impl Movie {
             b"mvhd" => self.take_header(body),
             b"udta" => {
                 self.take_user_data(body);
+                self.take_camera(body);
                 if let Some(meta) = child(body, b"meta", 0) {
-                    self.take_keys(meta);
+                    self.take_meta(meta);
                 }
                 // The location of XMP in QuickTime.
                 if let Some(xmp) = child(body, b"XMP_", 0) {
                     self.xmp = Some(xmp.to_vec());
                 }
             }
-            _ => self.take_keys(body),
+            _ => self.take_meta(body),
         }
     }
 
@@ -192,7 +218,7 @@ impl Movie {
     }
 
     /// A local time says more than a moment, and that more than a year, whichever comes first.
-    fn take_date(&mut self, said: Option<Evidence>) {
+    pub(super) fn take_date(&mut self, said: Option<Evidence>) {
         let rank = |said: Option<Evidence>| match said {
             None => 0,
             Some(Evidence::Instant(_)) => 2,
@@ -204,65 +230,6 @@ impl Movie {
             if at.unix_ms() == ms);
         if is_noon || rank(said) > rank(self.created) {
             self.created = said;
-        }
-    }
-
-    /// QuickTime user data: a length, a language, and a text.
-    fn take_user_data(&mut self, body: &[u8]) {
-        for (name, text) in boxes(body) {
-            if &name == b"loci" {
-                self.take_location(text);
-                continue;
-            }
-            let Some((head, text)) = text.split_at_checked(4) else {
-                continue;
-            };
-            let length = usize::from(u16::from_be_bytes([head[0], head[1]]));
-            let text = String::from_utf8_lossy(text.get(..length).unwrap_or(text));
-            match &name {
-                b"\xa9xyz" => self.take_place(&text),
-                b"\xa9day" => self.take_date(taken::from_iso(&text)),
-                b"\xa9mak" => set(&mut self.make, &text),
-                b"\xa9mod" => set(&mut self.model, &text),
-                _ => {}
-            }
-        }
-    }
-
-    /// Apple's metadata: a list of keys, and values that refer to keys by number.
-    fn take_keys(&mut self, meta: &[u8]) {
-        // In QuickTime, the box contains boxes directly. In MP4, four bytes precede them.
-        let meta = if meta.get(4..8) == Some(b"hdlr") {
-            meta
-        } else {
-            meta.get(4..).unwrap_or_default()
-        };
-        let Some(values) = child(meta, b"ilst", 0) else {
-            return;
-        };
-        let text = |value| child(value, b"data", 8).map(String::from_utf8_lossy);
-        if let Some(day) = child(values, b"\xa9day", 0).and_then(text) {
-            self.take_date(taken::from_iso(&day));
-        }
-        let Some(keys) = child(meta, b"keys", 8) else {
-            return;
-        };
-        let keys: Vec<&[u8]> = boxes(keys).map(|(_, key)| key).take(KEYS_MAX).collect();
-        for (number, value) in boxes(values) {
-            let index = u32::from_be_bytes(number) as usize;
-            let key = index.checked_sub(1).and_then(|index| keys.get(index));
-            // Each value starts with its type and language.
-            let (Some(key), Some(text)) = (key, text(value)) else {
-                continue;
-            };
-            match *key {
-                b"com.apple.quicktime.location.ISO6709" => self.take_place(&text),
-                b"com.apple.quicktime.make" => set(&mut self.make, &text),
-                b"com.apple.quicktime.model" => set(&mut self.model, &text),
-                b"com.apple.quicktime.content.identifier" => set(&mut self.content_id, &text),
-                b"com.apple.quicktime.creationdate" => self.take_date(taken::from_iso(&text)),
-                _ => {}
-            }
         }
     }
 
@@ -279,7 +246,7 @@ impl Movie {
         self.place(numbers());
     }
 
-    fn take_place(&mut self, text: &str) {
+    pub(super) fn take_place(&mut self, text: &str) {
         self.place(place(text));
     }
 
@@ -287,13 +254,6 @@ impl Movie {
         if let (Some((position, altitude_m)), None) = (found, self.position) {
             (self.position, self.altitude_m) = (Some(position), altitude_m);
         }
-    }
-}
-
-fn set(place: &mut Option<String>, text: &str) {
-    let text = text.trim_matches(|c: char| c.is_control() || c.is_whitespace());
-    if !text.is_empty() {
-        *place = Some(text.to_owned());
     }
 }
 

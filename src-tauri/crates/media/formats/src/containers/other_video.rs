@@ -1,11 +1,14 @@
 //! The recording time of videos in other containers than MP4: AVI, Matroska, Windows Media, DV and AVCHD, and in
-//! the MOI file beside the video of a camcorder.
+//! the MOI file beside the video of a camcorder. The first three can also have titles and tags.
 //!
 //! Sources: Microsoft, AVI RIFF file reference; RFC 9559 (Matroska); Microsoft, Advanced Systems Format 1.2; ExifTool's
 //! documentation of AVCHD (H264 tags), DV and MOI.
 
+mod texts;
+
 use memchr::memmem::{find, find_iter};
 
+use super::movie::Movie;
 use crate::taken::{self, Evidence};
 
 /// How much of a file is searched. The camera repeats the time in AVCHD for every few frames.
@@ -19,8 +22,18 @@ const WINDOWS_EPOCH_MS: i64 = 11_644_473_600_000;
 pub(super) const ASF_PROPERTIES: [u8; 16] =
     *b"\xa1\xdc\xab\x8c\x47\xa9\xcf\x11\x8e\xe4\x00\xc0\x0c\x20\x53\x65";
 
+/// What the start of a video says about it.
+pub fn read(head: &[u8]) -> Movie {
+    let mut movie = Movie {
+        created: created(head),
+        ..Movie::default()
+    };
+    texts::take(&mut movie, head);
+    movie
+}
+
 /// The recording time at the start of a video; `None` if there is none.
-pub fn created(head: &[u8]) -> Option<Evidence> {
+fn created(head: &[u8]) -> Option<Evidence> {
     match head {
         [b'R', b'I', b'F', b'F', ..] => avi(head),
         [0x1A, 0x45, 0xDF, 0xA3, ..] => matroska(head),
@@ -83,8 +96,16 @@ pub fn dv(head: &[u8]) -> Option<Evidence> {
     })
 }
 
+/// What a camera says about a video in a file beside it: a camcorder's MOI file, or Sony's XML.
+pub fn beside(bytes: &[u8]) -> Movie {
+    super::sony_clip::read(bytes).unwrap_or_else(|| Movie {
+        created: moi(bytes),
+        ..Movie::default()
+    })
+}
+
 /// The camera's clock in a MOI file.
-pub fn moi(bytes: &[u8]) -> Option<Evidence> {
+fn moi(bytes: &[u8]) -> Option<Evidence> {
     let [
         b'V',
         _,

@@ -123,13 +123,14 @@ impl Removed {
             .fields
             .retain(|(name, _)| !self.fields.contains(name));
         if self.caption {
-            // A title without a caption was the caption.
-            if account.caption.take().is_none() {
+            // Without a caption, one of the other texts has stood in for it.
+            let (caption, comment) = (account.caption.take(), account.comment.take());
+            if caption.is_none() && comment.is_none() && account.headline.take().is_none() {
                 account.title = None;
             }
         }
-        if self.title {
-            account.title = None;
+        if self.title && account.title.take().is_none() {
+            account.headline = None;
         }
         if self.rating {
             account.rating = None;

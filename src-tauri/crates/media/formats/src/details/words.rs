@@ -75,33 +75,15 @@ pub(crate) fn place(names: [Option<impl AsRef<str>>; 4]) -> Option<String> {
     (!names.is_empty()).then(|| names.join(", "))
 }
 
-/// Default captions of cameras, phones and their programs, normalised and separated by commas.
-const CAMERA_DEFAULTS: &str = "sony dsc, samsung, samsung camera pictures, samsung csc, minolta dimage, \
-    exif_jpeg_picture, exif_jpeg_420, exif jpeg, jpeg, dcim, dsc, dcf 1.0, default, untitled, image description, cof, \
-    oznor, edf, hdr, sdr, hellomoto, my beautiful picture, applemark, binary comment, created with gimp";
-
-/// Whether a caption is a camera's default.
-pub fn is_camera_default(caption: &str) -> bool {
-    let folded = caption.trim().to_lowercase();
-    // `OLYMPUS DIGITAL CAMERA`, `KODAK Digital Still Camera`. Samsung's are in angle brackets; drones write the
-    // file's path.
-    let words = folded.split_whitespace().count();
-    let is_maker = words <= 4 && folded.ends_with(" camera") && folded.contains("digital ");
-    let is_bracketed = folded.starts_with('<') && folded.ends_with('>');
-    let is_path = folded.starts_with("dcim\\") || folded.starts_with("dcim/");
-    // Phones note their mode as `_cuva`, `oplus_2097152` or `Maker:S,Date:2017-8-1,Ver:6`.
-    let is_code = words == 1
-        && ["_", "oplus_", "maker:"]
-            .iter()
-            .any(|start| folded.starts_with(start));
-    let is_listed = CAMERA_DEFAULTS.split(", ").any(|listed| listed == folded);
-    is_maker || is_bracketed || is_path || is_code || is_listed
-}
-
 /// A rating from one to five stars; zero and less (rejected) are none.
 pub(crate) fn stars(number: f64) -> Option<u8> {
     let stars = number.round();
     (1.0..=5.0).contains(&stars).then_some(stars as u8)
+}
+
+/// A rating as Windows stores it: 1, 25, 50, 75 and 99 are one to five stars.
+pub(crate) fn stars_of_percent(percent: f64) -> Option<u8> {
+    stars((percent / 25.0).round() + 1.0).filter(|_| (1.0..=100.0).contains(&percent))
 }
 
 /// Removes duplicates, keeps the order, and returns at most [`FILE_LABELS_MAX`].
@@ -203,30 +185,6 @@ mod tests {
         check(&["Music/AC∕DC"], &["AC∕DC", "Music"], &["Music/AC∕DC"]);
         check(&["Places/Paris"], &["Places∕Paris"], &["Places/Paris"]);
         check(&[], &["a∕b", "a/b", "c∕d"], &["a/b", "c∕d"]);
-    }
-
-    #[test]
-    fn default_camera_captions_are_ignored() {
-        for filling in [
-            "OLYMPUS DIGITAL CAMERA         ",
-            "_cuva",
-            "HELLOMOTO",
-            "KONICA MINOLTA DIGITAL CAMERA",
-            "SONY DSC",
-            "<Digimax i50 MP3, Samsung #1 MP3>",
-            "DCIM\\100MEDIA\\DJI_0001.JPG",
-        ] {
-            assert!(is_camera_default(filling), "{filling}");
-        }
-        for caption in [
-            "Anna with my first digital camera",
-            "Samsung tower",
-            "DSC 1",
-            "<3",
-            "camera",
-        ] {
-            assert!(!is_camera_default(caption), "{caption}");
-        }
     }
 
     #[test]

@@ -25,6 +25,8 @@ pub(crate) struct Corrections<'a> {
     pub(crate) caption: Option<Option<&'a str>>,
     /// Only IPTC has one.
     pub(crate) title: Option<Option<&'a str>>,
+    /// Whether IPTC's headline was a caption or title that the photo has lost.
+    pub(crate) drops_headline: bool,
 }
 
 /// The block with these corrections; `None` if it is damaged.

@@ -6,13 +6,14 @@ use encoding_rs::UTF_16LE;
 use exif::{Context, In, Tag, Value};
 
 use super::Tags;
-use crate::details::{Account, words};
+use crate::details::{Account, machine_texts, words};
 use crate::text;
 
 const RATING: Tag = Tag(Context::Tiff, 0x4746);
 const XP_TITLE: Tag = Tag(Context::Tiff, 0x9C9B);
 const XP_COMMENT: Tag = Tag(Context::Tiff, 0x9C9C);
 const XP_KEYWORDS: Tag = Tag(Context::Tiff, 0x9C9E);
+const XP_SUBJECT: Tag = Tag(Context::Tiff, 0x9C9F);
 /// The type of texts in UTF-8 since EXIF 3.0.
 const UTF8: u16 = 129;
 
@@ -26,17 +27,37 @@ pub(super) fn read(tags: &Tags) -> Account {
         }
         _ => None,
     };
-    let description = description
-        .filter(|caption| !words::is_camera_default(caption))
-        .filter(|caption| !names_camera(tags, caption) && !names_mode(tags, caption));
-    let [title, comment] = [XP_TITLE, XP_COMMENT].map(|tag| words::caption(&wide(tags.get(tag)?)?));
+    let is_camera_note = |text: &String| {
+        let is_mode = |make: String| machine_texts::is_mode_of(&make, text);
+        machine_texts::is_camera_default(text)
+            || names_camera(tags, text)
+            || tags.text(Tag::Make).is_some_and(is_mode)
+    };
+    let camera_note = description.clone().filter(is_camera_note);
+    let [title, comment, subject] =
+        [XP_TITLE, XP_COMMENT, XP_SUBJECT].map(|tag| words::caption(&wide(tags.get(tag)?)?));
+    // Windows copies the title or the subject into the description, so its comment is the better caption then.
+    let description = description.filter(|_| camera_note.is_none());
+    let is_copy = |other: &Option<String>| {
+        description
+            .as_ref()
+            .zip(other.as_ref())
+            .is_some_and(|(copy, text)| is_copy_of(copy, text))
+    };
+    let comment = comment.filter(|text| !machine_texts::is_camera_default(text));
+    let caption = if is_copy(&title) || is_copy(&subject) {
+        comment.or(subject).or(description)
+    } else {
+        description.or(comment).or(subject)
+    };
     let keywords = tags.get(XP_KEYWORDS).and_then(wide).unwrap_or_default();
     let keywords = keywords
         .split(';')
         .filter_map(|keyword| words::tag(keyword.split('/')));
     Account {
         keywords: words::distinct(keywords.collect()),
-        caption: description.or(comment),
+        caption,
+        camera_note,
         title,
         rating: rating(tags).and_then(words::stars),
         ..Account::default()
@@ -77,22 +98,18 @@ pub(super) fn utf8(tags: &Tags, tag: Tag) -> Option<&str> {
     std::str::from_utf8(text).ok()
 }
 
+/// Whether a description repeats a text, perhaps in a code page that has lost or garbled the letters outside ASCII.
+fn is_copy_of(description: &str, text: &str) -> bool {
+    let ascii = |text: &str| Vec::from_iter(text.bytes().filter(u8::is_ascii_alphanumeric));
+    description == text || !text.is_ascii() && ascii(description) == ascii(text)
+}
+
 /// Some cameras write their own name as the caption.
 fn names_camera(tags: &Tags, caption: &str) -> bool {
     [Tag::Make, Tag::Model]
         .into_iter()
         .filter_map(|tag| tags.text(tag))
         .any(|name| name.eq_ignore_ascii_case(caption))
-}
-
-/// These phones write the modes of each photo as a code, such as `smart` or `sdr_vivi`.
-fn names_mode(tags: &Tags, caption: &str) -> bool {
-    const MODES: &str = "bmd bsh bst btf btr bty burst cof cuva dav dig edf fbt fpt hdr hdrpl mde mme mon nfd nor \
-        ozedf oznor ptr qrf rbsh rbt rem rhdr rpt sdr smart smartcapture soft vivi";
-    let is_mode = |part: &str| MODES.split(' ').any(|mode| mode == part);
-    let is_code = caption.split('_').any(is_mode);
-    let is_maker = |make: String| ["huawei", "honor"].contains(&make.to_lowercase().as_str());
-    is_code && tags.text(Tag::Make).is_some_and(is_maker)
 }
 
 /// Windows' texts are UTF-16 (little-endian), stored as single bytes.

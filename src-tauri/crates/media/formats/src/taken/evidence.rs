@@ -29,6 +29,14 @@ impl Evidence {
         }
     }
 
+    /// The moment in Unix milliseconds, if the time and its zone are known.
+    pub(crate) fn moment(self) -> Option<i64> {
+        match self {
+            Self::Instant(ms) => Some(ms),
+            Self::Local(at) => instant(at),
+        }
+    }
+
     /// Whether the time of day is known.
     pub(crate) fn is_exact(self) -> bool {
         match self {

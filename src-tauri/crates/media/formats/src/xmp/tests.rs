@@ -113,7 +113,7 @@ fn stars_are_counted_from_one_to_five() {
 fn captions_prefer_the_default_language_and_descriptions() {
     fn check(properties: &str, expect: Option<&str>) {
         assert_eq!(
-            said("", properties).caption_or_title().map(String::as_str),
+            said("", properties).texts().0.map(String::as_str),
             expect,
             "{properties}"
         );

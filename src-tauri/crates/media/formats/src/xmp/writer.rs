@@ -158,7 +158,7 @@ fn update(packet: &mut Packet, account: &Account, now: &CurrentDetails) {
     if !is_same_set(&said.tags, &facts.tags) || !is_same_set(&said.people, &facts.people) {
         labels(packet, account, now);
     }
-    texts::update(packet, &said, now);
+    texts::update(packet, &said, account.headline.as_ref(), now);
     if said.rating != facts.rating || (removed.rating && facts.rating.is_none()) {
         packet.remove(|namespace, local| {
             local == "Rating" && (namespace == XMP || namespace.starts_with(MICROSOFT))

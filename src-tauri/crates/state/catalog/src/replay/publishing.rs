@@ -85,6 +85,7 @@ fn may_take_away(edit: &LibraryEdit) -> bool {
                 || change.version.is_some()
         }
         LibraryEdit::PhotoAdded(photo) => photo.hidden || photo.change.is_some(),
+        LibraryEdit::Reread { details, .. } => details.iter().any(|new| new.caption.is_some()),
         LibraryEdit::LabelMoved(moved) => moved.list != LabelKind::Tags,
         LibraryEdit::FileChanged(_) | LibraryEdit::Undo(_) | LibraryEdit::Purged { .. } => true,
         _ => false,

@@ -107,7 +107,7 @@ impl Replay<'_> {
         match what {
             // Nobody has looked at this photo for these. An undo is judged by what it takes back.
             HistoryKind::Added
-            | HistoryKind::Reread(_)
+            | HistoryKind::Reread(..)
             | HistoryKind::Relabelled(_)
             | HistoryKind::Undone(_)
             | HistoryKind::FileChanged

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use kinfolio_edits::ids::FileHash;
-use kinfolio_edits::payload::{LibraryEdit, PhotoAdded};
+use kinfolio_edits::payload::{LibraryEdit, PhotoAdded, PhotoChange};
 use kinfolio_metadata::{Drawing, Metadata};
 
 use super::{EditOrigin, Replay};
@@ -38,11 +38,15 @@ impl Replay<'_> {
         place: &EditOrigin,
         revision: u32,
         photos: &[FileHash],
-        metadata: Option<&Metadata>,
+        read: Option<(&Metadata, Option<&PhotoChange>)>,
         raw: &[u8],
     ) -> Result<(), CatalogError> {
         let mut orphaned = false;
         let mut is_effective = false;
+        let renames = match read {
+            Some((_, Some(details))) if !details.add_tags.is_empty() => self.state.renames()?,
+            _ => Vec::new(),
+        };
         for id in photos.iter().collect::<BTreeSet<_>>() {
             let Some(working) = self.working(id)? else {
                 orphaned = true;
@@ -54,13 +58,21 @@ impl Replay<'_> {
                 continue;
             }
             now.revision = revision;
-            let Some(metadata) = metadata else {
+            let Some((metadata, details)) = read else {
                 continue;
             };
             let before = now.reread;
             now.take_facts(metadata, Some(place.at()));
             now.changed = place.author.stamp.height;
-            self.remember(place, id, HistoryKind::Reread(before))?;
+            let replaced = details.map(|details| {
+                now.annotations
+                    .take_reread(&place.author, details, now.added, &renames)
+            });
+            self.remember(
+                place,
+                id,
+                HistoryKind::Reread(before, replaced.unwrap_or_default()),
+            )?;
             is_effective = true;
         }
         self.unknown += u64::from(orphaned);

@@ -92,7 +92,7 @@ impl Replay<'_> {
             return Ok(None);
         };
         let reverted = match row.what {
-            HistoryKind::Reread(before) => Some(self.undo_reread(at, &id, before)?),
+            HistoryKind::Reread(before, _) => Some(self.undo_reread(at, &id, before)?),
             _ => None,
         };
         // An undo asks for the trash only if its author knows that the photo was there before.
@@ -113,7 +113,9 @@ impl Replay<'_> {
             | HistoryKind::Changed { before, .. } => {
                 annotations.undo(&place.author, &row.by, before)
             }
-            HistoryKind::Reread(_) => reverted == Some(true),
+            HistoryKind::Reread(_, before) => {
+                annotations.undo(&place.author, &row.by, before) || reverted == Some(true)
+            }
             HistoryKind::Undone(_) | HistoryKind::Purged | HistoryKind::FileChanged => {
                 return Err(CatalogError::Row("history"));
             }

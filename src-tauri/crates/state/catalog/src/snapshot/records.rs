@@ -183,9 +183,17 @@ pub(super) fn entry(
             };
             HistoryEvent::Found(Box::new(change))
         }
-        HistoryKind::Reread(_) => {
+        HistoryKind::Reread(..) => {
             let raw = words()?.ok_or(CatalogError::Row("edits"))?;
-            HistoryEvent::Reread(Box::new(reread_metadata(&raw)?))
+            let Ok(LibraryEdit::Reread {
+                metadata: Some(metadata),
+                details,
+                ..
+            }) = LibraryEdit::decode(&raw)
+            else {
+                return Err(CatalogError::Row("edits"));
+            };
+            HistoryEvent::Reread(metadata, details)
         }
         HistoryKind::Changed { unseen, .. } => {
             let raw = words()?.ok_or(CatalogError::Row("edits"))?;

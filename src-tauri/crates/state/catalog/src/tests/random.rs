@@ -50,6 +50,7 @@ fn labels() -> impl Strategy<Value = LibraryEdit> {
             revision,
             photos: vec![FileHash([n; 32])],
             metadata: date.map(|date| Box::new(read(date))),
+            details: None,
         }),
     ]
 }

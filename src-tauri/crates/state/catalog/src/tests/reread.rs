@@ -28,6 +28,7 @@ fn reread(photos: &[FileHash], taken: &str) -> LibraryEdit {
         revision: READING_REVISION,
         photos: photos.to_vec(),
         metadata: Some(Box::new(read(taken))),
+        details: None,
     }
 }
 
@@ -36,6 +37,7 @@ fn nothing_new(photos: &[FileHash]) -> LibraryEdit {
         revision: READING_REVISION,
         photos: photos.to_vec(),
         metadata: None,
+        details: None,
     }
 }
 
@@ -91,7 +93,7 @@ fn better_values_replace_those_from_the_file_once() {
     assert_eq!(catalog.history(&id(2)).unwrap().len(), 1);
     let history = catalog.history(&id(1)).unwrap();
     let expected = Box::new(read("1998-05-01T10:00:00+02:00"));
-    assert_eq!(history[1].what, HistoryEvent::Reread(expected));
+    assert_eq!(history[1].what, HistoryEvent::Reread(expected, None));
     assert_eq!(history.len(), 2);
 }
 
@@ -123,6 +125,57 @@ fn a_reread_is_undone_in_one_step_and_stays_undone() {
     assert_eq!(months(&catalog), ["2019-07 2"]);
     assert_eq!(outdated(&catalog), []);
     drop((catalog, dir));
+}
+
+/// A new reading of photo 1, with a tag, stars and both texts.
+fn with_details() -> LibraryEdit {
+    LibraryEdit::Reread {
+        revision: READING_REVISION,
+        photos: vec![id(1)],
+        metadata: Some(Box::new(read("2019-07-14"))),
+        details: Some(Box::new(PhotoChange {
+            add_tags: vec!["garden".to_owned()],
+            caption: Some("With the tractor".to_owned()),
+            title: Some("Harvest".to_owned()),
+            rating: Some(4),
+            ..PhotoChange::default()
+        })),
+    }
+}
+
+fn details(catalog: &Catalog) -> (bool, String, String, u8) {
+    let photo = shown(catalog, 1);
+    let has_tag = photo.tags.contains(&"garden".to_owned());
+    (has_tag, photo.caption, photo.title, photo.rating)
+}
+
+#[test]
+fn new_details_are_taken_and_undone() {
+    let mut chain = household();
+    let before = details(&applied(&chain).1);
+    chain.acts(1, 3, &[(2, with_details())]);
+    let expected = (true, "With the tractor".to_owned(), "Harvest".to_owned(), 4);
+    assert_eq!(details(&applied(&chain).1), expected);
+    chain.acts(1, 4, &[(3, undo(1, 2))]);
+    assert_eq!(details(&applied(&chain).1), before);
+}
+
+#[test]
+fn new_details_bring_back_nothing_that_a_person_has_removed_meanwhile() {
+    let removal = PhotoChange {
+        remove_tags: vec!["garden".to_owned()],
+        caption: Some(String::new()),
+        rating: Some(0),
+        trash: Some(true),
+        ..PhotoChange::default()
+    };
+    let mut chain = household();
+    chain.acts(2, 3, &[(2, change(&[id(1)], removal))]);
+    chain.acts(1, 3, &[(2, with_details())]);
+    let (_dir, catalog) = applied(&chain);
+    assert_eq!(details(&catalog), (false, String::new(), String::new(), 0));
+    let photo = shown(&catalog, 1);
+    assert!(photo.trashed && photo.conflicts.is_empty());
 }
 
 #[test]

@@ -25,7 +25,7 @@ pub struct Past {
 enum LaterChange {
     /// A change by a person.
     Change(Box<PhotoChange>),
-    /// A change from a file that was imported again, or that has changed.
+    /// A change from a file that was imported or read again, or that has changed.
     Found(Box<PhotoChange>),
     /// One of the photo's labels was renamed or deleted.
     Moved(LabelRename),
@@ -46,7 +46,9 @@ impl Past {
         let in_effect = in_effect.filter(|entry| !undone.contains(&entry.edit));
         let later = in_effect.filter_map(|entry| match entry.what {
             HistoryEvent::Changed { change, .. } => Some(LaterChange::Change(change)),
-            HistoryEvent::Found(change) => Some(LaterChange::Found(change)),
+            HistoryEvent::Found(change) | HistoryEvent::Reread(_, Some(change)) => {
+                Some(LaterChange::Found(change))
+            }
             HistoryEvent::FileChanged(change) => Some(LaterChange::Found(Box::new(PhotoChange {
                 sidecar: Some(change.sidecar.clone()).filter(|sidecar| !sidecar.is_empty()),
                 ..change.difference()

@@ -106,6 +106,11 @@ impl LabelSet {
         state.last = Some(author.stamp);
     }
 
+    /// Whether no edit has ever added or removed this label.
+    pub(super) fn is_untouched(&self, label: &str) -> bool {
+        self.state(label) == LabelState::default()
+    }
+
     /// Adds a label that a file has gained, unless one of the edits `by_people` has removed it.
     pub(super) fn add_from_file(
         &mut self,

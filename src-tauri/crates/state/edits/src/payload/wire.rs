@@ -104,10 +104,12 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
             revision,
             photos,
             metadata,
+            details,
         } => proto::library_edit::Edit::PhotosReread(reread::to_wire(
             *revision,
             photos,
             metadata.as_deref(),
+            details.as_deref(),
         )),
         LibraryEdit::LabelMade { list, label } => {
             proto::library_edit::Edit::LabelMade(change::made_to_wire(*list, label))

@@ -35,22 +35,31 @@ pub(super) fn updated(file: &[u8], now: &CurrentDetails) -> Option<(Container, b
     let facts = &now.facts;
     let exif = crate::exif::read(file, format);
     let (said, _) = embedded::read(file, format, exif.words);
+    let (caption, title) = said.texts();
+    let is_gone = |old: &&String| {
+        ![&facts.caption, &facts.title]
+            .iter()
+            .any(|now| now.as_ref() == Some(*old))
+    };
+    let old_caption = caption.filter(|_| caption != facts.caption.as_ref());
+    let has_new_title = facts.title.is_some() || now.removed.title;
+    let old_title = title.filter(is_gone).filter(|_| has_new_title);
+    let outdated = Vec::from_iter(old_caption.into_iter().chain(old_title));
     let corrections = Corrections {
         taken: facts.taken.map(|taken| taken.at),
         position: (!is_same_place(exif.metadata.position, facts.position))
             .then_some(facts.position),
-        title: (facts.title.is_some() || now.removed.title).then_some(facts.title.as_deref()),
-        caption: (said.caption_or_title() != facts.caption.as_ref())
+        title: has_new_title.then_some(facts.title.as_deref()),
+        // Windows also writes the title into the fields for a caption.
+        caption: (caption != facts.caption.as_ref() || old_title.is_some())
             .then_some(facts.caption.as_deref()),
+        drops_headline: said.headline.iter().any(|text| outdated.contains(&text)),
     };
     let before = exif.metadata.position.or(said.position);
     let has_moved =
         now.removed.position || before.is_some() && !is_same_place(before, facts.position);
-    // Some programs also write the caption into a comment of the file.
-    let old_caption = said
-        .caption_or_title()
-        .filter(|_| corrections.caption.is_some());
-    let is_outdated = |comment: &[u8]| old_caption.is_some_and(|old| may_contain(comment, old));
+    // Some programs also write these texts into a comment of the file.
+    let is_outdated = |comment: &[u8]| outdated.iter().any(|old| may_contain(comment, old));
     match &mut container {
         Container::Jpeg(jpeg) => {
             if has_moved && has_position_behind(jpeg, jpeg::scans(file)?) {

@@ -281,3 +281,47 @@ fn other_and_damaged_files_are_left_alone() {
     );
     assert!(with_details(&picture(ImageFormat::Png), &ID, None, &large).is_some());
 }
+
+#[test]
+fn a_comment_or_headline_is_read_and_leaves_the_copy_when_it_is_removed() {
+    let with = |marker: u8, body: &[u8]| {
+        let jpeg = picture(ImageFormat::Jpeg);
+        [
+            &jpeg[..2],
+            &[0xFF, marker],
+            &(body.len() as u16 + 2).to_be_bytes(),
+            body,
+            &jpeg[2..],
+        ]
+        .concat()
+    };
+    let xmp = r#"<rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#"><rdf:Description
+        xmlns:p="http://ns.adobe.com/photoshop/1.0/" p:Headline="Harvest"/></rdf:RDF>"#;
+    let caption = |file: &[u8]| {
+        let format = crate::sniff::Format::Jpeg;
+        let (said, _) = crate::embedded::read(file, format, crate::exif::read(file, format).words);
+        said.texts().0.cloned()
+    };
+    for file in [
+        with(0xFE, b"Harvest\0"),
+        with(
+            0xED,
+            b"Photoshop 3.0\x008BIM\x04\x04\0\0\0\0\0\x0c\x1c\x02\x69\0\x07Harvest",
+        ),
+        with(
+            0xE1,
+            &[crate::embedded::XMP_PREFIX, xmp.as_bytes()].concat(),
+        ),
+    ] {
+        assert_eq!(caption(&file).as_deref(), Some("Harvest"));
+        let mut now = details("a");
+        now.facts.caption = caption(&file);
+        assert_eq!(
+            caption(&with_corrected_exif(&file, &ID, None, &now).unwrap()),
+            now.facts.caption
+        );
+        (now.facts.caption, now.removed.caption) = (None, true);
+        let copy = with_corrected_exif(&file, &ID, None, &now).unwrap();
+        assert_eq!(memchr::memmem::find(&copy, b"Harvest"), None);
+    }
+}

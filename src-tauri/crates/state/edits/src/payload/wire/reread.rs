@@ -2,15 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use super::{DecodeError, added_from_wire, added_to_wire, ids_from_wire, ids_to_wire, proto};
+use super::{
+    DecodeError, added_from_wire, added_to_wire, change, ids_from_wire, ids_to_wire, proto,
+};
 use crate::ids::{FileHash, ImportId};
-use crate::payload::{LibraryEdit, PhotoAdded};
+use crate::payload::{LibraryEdit, PhotoAdded, PhotoChange};
 use kinfolio_metadata::Metadata;
 
 pub(super) fn to_wire(
     revision: u32,
     photos: &[FileHash],
     metadata: Option<&Metadata>,
+    details: Option<&PhotoChange>,
 ) -> proto::PhotosReread {
     let read = metadata.map(|metadata| {
         let whole = added_to_wire(&PhotoAdded {
@@ -46,6 +49,7 @@ pub(super) fn to_wire(
         revision,
         photos: ids_to_wire(photos),
         read,
+        details: details.map(change::to_wire),
     }
 }
 
@@ -63,5 +67,10 @@ pub(super) fn from_wire(reread: proto::PhotosReread) -> Result<LibraryEdit, Deco
         revision: reread.revision,
         photos: ids_from_wire(&reread.photos)?,
         metadata: metadata.transpose()?,
+        details: reread
+            .details
+            .map(change::from_wire)
+            .transpose()?
+            .map(Box::new),
     })
 }
