@@ -217,9 +217,10 @@ pub(crate) fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> R
         }
         warnings.extend(facts.metadata.warnings.drain(..).chain(fault));
     }
-    let movie = movie(source, sniffed.format).unwrap_or_default();
-    if let Some(packet) = &movie.xmp {
-        let (embedded, fault) = embedded::read_packet(packet);
+    let mut movie = movie(source, sniffed.format).unwrap_or_default();
+    movie.take_beside(recorded);
+    if matches!(sniffed.format, Format::IsoVideo | Format::Video) {
+        let (embedded, fault) = embedded::read_movie(&movie);
         details.embedded = embedded;
         warnings.extend(fault);
     }
@@ -235,7 +236,7 @@ pub(crate) fn read(source: &mut Source, name: &str, beside: SidecarDetails) -> R
             xmp.camera_make.clone(),
         );
     }
-    facts.date_sources.video = movie.created.or(recorded);
+    facts.date_sources.video = movie.created;
     facts.date_sources.video_duration_ms = movie.duration_ms;
     details.add_dates_to(&mut facts.date_sources);
     Read {
@@ -331,27 +332,14 @@ pub(crate) fn classify(source: &mut Source, warnings: &mut Vec<Message>) -> Snif
 
 /// The date that scanners and drawing programs write into PNG files.
 fn creation_time(png: &[u8]) -> Option<Evidence> {
-    const KEYWORD: &[u8] = b"Creation Time";
     const TEXT_MAX: usize = 100;
-    chunks::png(png).find_map(|(name, body)| {
-        let text = match &name {
-            b"tEXt" => body.strip_prefix(KEYWORD)?.strip_prefix(b"\0")?.to_vec(),
-            b"iTXt" => chunks::international_text(body, KEYWORD, TEXT_MAX)?,
-            _ => return None,
-        };
-        taken::from_text(&String::from_utf8_lossy(
-            text.get(..TEXT_MAX).unwrap_or(&text),
-        ))
-    })
+    let text = chunks::png_text_named(png, b"Creation Time", TEXT_MAX)?;
+    taken::from_text(&String::from_utf8_lossy(&text))
 }
 
 pub(crate) fn movie(source: &Source, format: Format) -> Option<Movie> {
     if format == Format::Video {
-        let created = other_video::created(&source.read(other_video::HEAD_MAX).ok()?);
-        return Some(Movie {
-            created,
-            ..Movie::default()
-        });
+        return Some(other_video::read(&source.read(other_video::HEAD_MAX).ok()?));
     }
     if format != Format::IsoVideo {
         return None;

@@ -1,8 +1,5 @@
 //! Corrects EXIF and IPTC in a copy of a JPEG, PNG or WebP. Most programs read these before XMP.
 
-use std::io::Read;
-
-use flate2::read::ZlibDecoder;
 use img_parts::ImageEXIF;
 use img_parts::jpeg::{Jpeg, markers};
 use img_parts::png::{Png, PngChunk};
@@ -38,22 +35,31 @@ pub(super) fn updated(file: &[u8], now: &CurrentDetails) -> Option<(Container, b
     let facts = &now.facts;
     let exif = crate::exif::read(file, format);
     let (said, _) = embedded::read(file, format, exif.words);
+    let (caption, title) = said.texts();
+    let is_gone = |old: &&String| {
+        ![&facts.caption, &facts.title]
+            .iter()
+            .any(|now| now.as_ref() == Some(*old))
+    };
+    let old_caption = caption.filter(|_| caption != facts.caption.as_ref());
+    let has_new_title = facts.title.is_some() || now.removed.title;
+    let old_title = title.filter(is_gone).filter(|_| has_new_title);
+    let outdated = Vec::from_iter(old_caption.into_iter().chain(old_title));
     let corrections = Corrections {
         taken: facts.taken.map(|taken| taken.at),
         position: (!is_same_place(exif.metadata.position, facts.position))
             .then_some(facts.position),
-        title: (facts.title.is_some() || now.removed.title).then_some(facts.title.as_deref()),
-        caption: (said.caption_or_title() != facts.caption.as_ref())
+        title: has_new_title.then_some(facts.title.as_deref()),
+        // Windows also writes the title into the fields for a caption.
+        caption: (caption != facts.caption.as_ref() || old_title.is_some())
             .then_some(facts.caption.as_deref()),
+        drops_headline: said.headline.iter().any(|text| outdated.contains(&text)),
     };
     let before = exif.metadata.position.or(said.position);
     let has_moved =
         now.removed.position || before.is_some() && !is_same_place(before, facts.position);
-    // Some programs also write the caption into a comment of the file.
-    let old_caption = said
-        .caption_or_title()
-        .filter(|_| corrections.caption.is_some());
-    let is_outdated = |comment: &[u8]| old_caption.is_some_and(|old| may_contain(comment, old));
+    // Some programs also write these texts into a comment of the file.
+    let is_outdated = |comment: &[u8]| outdated.iter().any(|old| may_contain(comment, old));
     match &mut container {
         Container::Jpeg(jpeg) => {
             if has_moved && has_position_behind(jpeg, jpeg::scans(file)?) {
@@ -195,31 +201,11 @@ fn correct_png(
     png.chunks_mut().retain(|chunk| {
         let body = chunk.contents();
         let is_text = chunk.kind().ends_with(b"Xt") && !body.starts_with(b"XML:com.adobe.xmp");
-        !(is_text && (body.starts_with(b"exif:") || is_outdated(&png_text(chunk))))
+        let text = || chunks::png_text(chunk.kind(), body, TEXT_BYTES_MAX);
+        !(is_text && (body.starts_with(b"exif:") || is_outdated(text().as_deref().unwrap_or(body))))
     });
     png.set_exif((exif != EMPTY).then(|| exif.into()));
     Some(())
-}
-
-/// The contents of a chunk with text, unpacked if it is compressed.
-fn png_text(chunk: &PngChunk) -> Vec<u8> {
-    let body = chunk.contents();
-    let keyword = body.split(|byte| *byte == 0).next().unwrap_or_default();
-    match &chunk.kind() {
-        b"iTXt" => chunks::international_text(body, keyword, TEXT_BYTES_MAX)
-            .unwrap_or_else(|| body.to_vec()),
-        b"zTXt" => {
-            // The keyword is followed by a zero and the method of compression.
-            let packed = body.get(keyword.len() + 2..).unwrap_or_default();
-            let mut text = Vec::new();
-            // What was unpacked before a damaged place still counts.
-            let _ = ZlibDecoder::new(packed)
-                .take(TEXT_BYTES_MAX as u64)
-                .read_to_end(&mut text);
-            text
-        }
-        _ => body.to_vec(),
-    }
 }
 
 /// The chunk stays in its place, and a file without EXIF gets none.
