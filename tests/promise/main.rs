@@ -119,6 +119,21 @@ fn a_lost_file_of_the_ledger_comes_back_whole() {
 }
 
 #[test]
+fn an_undo_by_name_leaves_a_later_change_alone() {
+    let steps = [
+        (Kind::Import, 0, 0),
+        (Kind::Undo, 0, 1),
+        (Kind::Settle, 0, 0),
+    ];
+    let story = History::with_steps(1, &steps).play();
+    let story = story.unwrap_or_else(|failed| panic!("{failed}"));
+    assert!(
+        story.contains("takes back the change before that"),
+        "{story}"
+    );
+}
+
+#[test]
 fn a_device_behind_a_firewall_loses_nothing() {
     use Kind::{Damage, Drop, Firewall, Import, Settle};
     let kinds = [

@@ -44,7 +44,8 @@ impl World {
             Kind::Rescue => self.rescue(step, at),
             Kind::Purge => self.purge(step, at),
             Kind::Quarrel => self.quarrel(step, at),
-            Kind::Undo => Some(self.undo(at)),
+            Kind::Undo if step.photo.is_multiple_of(2) => Some(self.undo(at)),
+            Kind::Undo => Some(self.undo_by_name(step, at).unwrap_or_else(|| self.undo(at))),
             Kind::Look => self.look(step, at),
             Kind::KillAtWork => Some(self.kill_at_work(step, at)),
             Kind::Arrive(way) => {
@@ -313,6 +314,30 @@ impl World {
             _ => refused(&answer),
         };
         format!("{} takes back what it did last: {done}", device.name)
+    }
+
+    /// A person clicks *Undo* in a notice, after somebody else has changed the same photo at the same device.
+    fn undo_by_name(&mut self, step: &PlannedStep, at: usize) -> Option<String> {
+        let photo = self.one_photo(step.photo)?;
+        let id = self.photos[photo].id.clone();
+        let slip = json!({ "ids": [id], "change": { "add_tags": ["slip"] } });
+        let slipped = self.devices[at].ask("POST", "/api/v1/edits", &slip);
+        let action = slipped.json()["action"].as_str()?.to_owned();
+        let changed = self.edit(at, photo, &json!({ "add_tags": ["meant"] }));
+        let path = format!("/api/v1/undo?action={action}");
+        let answer = self.devices[at].ask("POST", &path, &json!({}));
+        if answer.status != 200 {
+            return Some(format!(
+                "{changed}; an earlier change stays: {}",
+                refused(&answer)
+            ));
+        }
+        let tags = self.record(at, photo)["tags"].to_string();
+        assert!(
+            tags.contains("meant") && !tags.contains("slip"),
+            "{changed}, and has {tags}"
+        );
+        Some(format!("{changed}, and takes back the change before that"))
     }
 
     /// An original is what it was, or it is said that it cannot be had now.
