@@ -2793,7 +2793,8 @@ export interface paths {
         };
         /**
          * Shows a proposed trip with other days, or joined with others
-         * @description It has all photos that an answer with the same values would put into the album. This changes nothing.
+         * @description It has all photos that an answer with the same values would put into the album, and lists the other photos of its
+         *     days. This changes nothing.
          */
         get: operations["corrected_trip"];
         put?: never;
@@ -3040,6 +3041,27 @@ export interface paths {
          *     undoes the one before. `nothing_to_undo` (409) if there is none, or if the named action is already undone.
          */
         post: operations["undo"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/upload-counts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Counts the uploaded files that are no new photos
+         * @description Ask after the last upload, because a video becomes a part of its Live Photo only once both are there. Changes
+         *     nothing.
+         */
+        post: operations["upload_counts"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3477,6 +3499,11 @@ export interface components {
             order: components["schemas"]["OrderBody"];
             /** @description The search that finds all of its photos. */
             query: string;
+            /**
+             * @description If two devices have renamed it without knowing of each other: the name that does not count. It is there until
+             *     the album is renamed again.
+             */
+            replaced_name?: string;
             /** @description For a smart album: the search whose results belong to it too. */
             search?: string;
             /** @description Whether it has a link that has not expired. */
@@ -3784,6 +3811,10 @@ export interface components {
         Cards: {
             /** @description The paths of their `DCIM` folders. */
             cards: string[];
+            /** @description For each of these paths, the folders beside it in which the camera keeps videos. Import them too. */
+            video_folders: {
+                [key: string]: string[];
+            };
         };
         /** @description One step of the check whether a client trusts the household's root certificate. */
         CertificateCheck: {
@@ -4224,6 +4255,11 @@ export interface components {
         EditsDone: {
             /** @description Pass it to `POST /undo` to take back exactly this change. Absent if there is nothing to undo. */
             action?: string;
+            /**
+             * Format: int64
+             * @description For an edit of only tags, albums and people: how many of `photos` were like that already. Absent if none was.
+             */
+            already?: number;
             /** @description If the query matches no photo: the same query with similar names, such as the tag `never delete` for `delete`. */
             did_you_mean?: components["schemas"]["AlternativeBody"][];
             /**
@@ -6658,8 +6694,12 @@ export interface components {
             id: string;
             /** @description The latest one. */
             last?: string | null;
+            /** @description Whether accepting the whole card passes it over: it adds to an album that exists, or its album needs a name. */
+            needs_own_answer?: boolean;
             /** @description Its first photos. */
             photos: components["schemas"]["ProposedPhoto"][];
+            /** @description Only from `/api/v1/tidy/trip`: its photos and all others of its days that its album lacks, the earliest first. */
+            photos_of_days?: components["schemas"]["TripPhoto"][];
             /** @description Why it is made. */
             reason: components["schemas"]["ProposalReason"];
             /**
@@ -7487,6 +7527,8 @@ export interface components {
         TidyAnswer: "accept" | "trash" | "dismiss";
         /** @description An answer to proposals of one card. */
         TidyBody: {
+            /** @description With one trip: further photos for its album, from its `photos_of_days`. */
+            also?: string[];
             /** @description The answer. */
             answer: components["schemas"]["TidyAnswer"];
             /** @description The card. */
@@ -7502,11 +7544,14 @@ export interface components {
             join?: boolean;
             /** @description The same for its last day. */
             last_day?: string | null;
-            /** @description With a single proposal for an album: the name for that, in place of its title. */
+            /**
+             * @description With a single proposal for an album: the name for that, in place of its title. If an album has this name, it
+             *     gets the photos.
+             */
             name?: string | null;
             /**
              * @description The ids of proposals, or the card's `version`. Without it, whatever the card has now. Accepting a whole card
-             *     leaves out proposals with the reason `busy_day`, unless it has no others.
+             *     leaves out proposals with `needs_own_answer`.
              */
             proposals?: string[] | null;
         };
@@ -7645,6 +7690,15 @@ export interface components {
              */
             upload_limit?: number | null;
         };
+        /** @description A photo that can go into the album of a trip. */
+        TripPhoto: {
+            /** @description The photo. */
+            id: string;
+            /** @description `false` if it goes into the album only when an answer names it in `also`. */
+            proposed: boolean;
+            /** @description Its capture time, as exactly as it is known. */
+            taken_at?: string | null;
+        };
         /** @description What a TV plays. */
         TvShow: {
             /** @description When it ends. */
@@ -7776,6 +7830,24 @@ export interface components {
             /** @description In the order in which they were added. */
             folders: components["schemas"]["UpdatedFolder"][];
         };
+        /** @description How many uploaded files are no new photos, as in the receipt of an import. */
+        UploadCounts: {
+            /**
+             * Format: int64
+             * @description Files that are neither photos nor videos.
+             */
+            other_files: number;
+            /**
+             * Format: int64
+             * @description Files that belong to another photo, such as the video of a Live Photo.
+             */
+            parts: number;
+            /**
+             * Format: int64
+             * @description Changed files of photos that the library had.
+             */
+            versions: number;
+        };
         /** @description What an export says about the files of a folder. */
         UploadDetails: {
             /** @description Only the files that it knows, in the order of the paths. */
@@ -7857,6 +7929,11 @@ export interface components {
             warning?: string | null;
             /** @description The same as separate messages, for translation. */
             warning_said: components["schemas"]["SaidBody"][];
+        };
+        /** @description The files that a client has uploaded. */
+        UploadedIds: {
+            /** @description The ids of those that were new. */
+            ids: string[];
         };
         /** @description One version. The routes for a photo's previews and its original take its id too. */
         VersionBody: {
@@ -8374,6 +8451,7 @@ export type Tone = components['schemas']['Tone'];
 export type ToneBody = components['schemas']['ToneBody'];
 export type TransfersBody = components['schemas']['TransfersBody'];
 export type TransfersChange = components['schemas']['TransfersChange'];
+export type TripPhoto = components['schemas']['TripPhoto'];
 export type TvShow = components['schemas']['TvShow'];
 export type TvShows = components['schemas']['TvShows'];
 export type TvStatus = components['schemas']['TvStatus'];
@@ -8384,6 +8462,7 @@ export type UnfinishedTheft = components['schemas']['UnfinishedTheft'];
 export type UnlockBody = components['schemas']['UnlockBody'];
 export type UpdatedFolder = components['schemas']['UpdatedFolder'];
 export type UpdatedFolders = components['schemas']['UpdatedFolders'];
+export type UploadCounts = components['schemas']['UploadCounts'];
 export type UploadDetails = components['schemas']['UploadDetails'];
 export type UploadForm = components['schemas']['UploadForm'];
 export type UploadPaths = components['schemas']['UploadPaths'];
@@ -8391,6 +8470,7 @@ export type UploadPlan = components['schemas']['UploadPlan'];
 export type UploadProgress = components['schemas']['UploadProgress'];
 export type UploadStatus = components['schemas']['UploadStatus'];
 export type Uploaded = components['schemas']['Uploaded'];
+export type UploadedIds = components['schemas']['UploadedIds'];
 export type VersionBody = components['schemas']['VersionBody'];
 export type VersionChoice = components['schemas']['VersionChoice'];
 export type VersionChosen = components['schemas']['VersionChosen'];
@@ -15594,6 +15674,48 @@ export interface operations {
             401: components["responses"]["Problem"];
             403: components["responses"]["Problem"];
             409: components["responses"]["Problem"];
+            500: components["responses"]["Problem"];
+            503: components["responses"]["Problem"];
+            507: components["responses"]["Problem"];
+            default: components["responses"]["Problem"];
+        };
+    };
+    upload_counts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "ids": [
+                 *         "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
+                 *       ]
+                 *     }
+                 */
+                "application/json": components["schemas"]["UploadedIds"];
+            };
+        };
+        responses: {
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UploadCounts"];
+                };
+            };
+            400: components["responses"]["Problem"];
+            401: components["responses"]["Problem"];
+            403: components["responses"]["Problem"];
+            404: components["responses"]["Problem"];
+            409: components["responses"]["Problem"];
+            413: components["responses"]["Problem"];
+            415: components["responses"]["Problem"];
+            422: components["responses"]["Problem"];
             500: components["responses"]["Problem"];
             503: components["responses"]["Problem"];
             507: components["responses"]["Problem"];

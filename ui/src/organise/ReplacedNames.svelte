@@ -40,7 +40,7 @@
 
   async function rename(name: string, other: string) {
     const done = await organise.rename('albums', name, other);
-    editing.undoable(t('organise.renamed', { from: quoted(name), name: quoted(other) }), done.state);
+    editing.undoable(t('organise.renamed', { from: quoted(name), name: quoted(other) }), done);
     if (only === name) browsing.show({ name: 'album', label: other });
   }
 </script>
