@@ -124,6 +124,41 @@ fn changes_of_labels_and_places_are_undone_in_any_order() {
 }
 
 #[test]
+fn an_action_that_another_browser_has_built_on_is_undone_only_after_that() {
+    let home = Household::found();
+    let node = home.serve();
+    let client = node.client();
+    let [mine, theirs] = ["a", "b"].map(|text| upload(&client, "a.txt", text.as_bytes()));
+    edit(
+        &client,
+        &mine,
+        &json!({ "add_albums": ["Trip"], "trash": true }),
+    );
+    let restoring = edit(&client, &mine, &json!({ "trash": false }));
+    let renaming = client
+        .send("PATCH", "/api/v1/albums/Trip", &json!({ "name": "Tour" }))
+        .is(200)
+        .json();
+
+    for (earlier, id, later) in [
+        (&renaming, &theirs, json!({ "add_albums": ["Trip"] })),
+        (&renaming, &theirs, json!({ "add_albums": ["Tour"] })),
+        (&restoring, &mine, json!({ "rating": 5 })),
+    ] {
+        let later = edit(&client, id, &later);
+        step(&client, "undo", earlier).is_problem(409, "used_since");
+        assert_eq!(value(&client, &mine, "albums"), json!(["Tour"]));
+        assert_eq!(value(&client, &mine, "trashed"), false);
+        assert_eq!(step(&client, "undo", &later).status, 200);
+    }
+
+    assert_eq!(step(&client, "undo", &renaming).status, 200);
+    assert_eq!(step(&client, "undo", &restoring).status, 200);
+    assert_eq!(value(&client, &mine, "albums"), json!(["Trip"]));
+    assert_eq!(value(&client, &mine, "trashed"), true);
+}
+
+#[test]
 fn a_photo_that_is_kept_was_never_restored_from_the_trash() {
     let home = Household::found();
     ran(home.command(["import"]).arg(home.sample("photos", 2))).succeeded();

@@ -206,6 +206,11 @@ pub enum EditError {
         "there is nothing to undo: that action is already undone, or was not made on this device"
     )]
     ActionUnknown,
+    /// A later action builds on the one that an undo names.
+    #[error(
+        "that change cannot be undone by itself, because its photos or its name have been used since: undo the later changes first"
+    )]
+    UsedSince,
     /// An undo or a redo would change photos that are hidden from the caller.
     #[error(
         "that change concerns hidden photos: open the page Hidden on a PC, and try again there"
@@ -225,6 +230,7 @@ impl FeatureError for EditError {
             Self::SearchUnknown { .. } => Code::NotFound("search_unknown"),
             Self::PlaceUnknown { .. } => Code::NotFound("place_unknown"),
             Self::PlaceTaken { .. } => Code::Conflict("place_taken"),
+            Self::UsedSince => Code::Conflict("used_since"),
             Self::OfHiddenPhotos => Code::Forbidden("of_hidden_photos"),
             Self::NothingToUndo | Self::ActionUnknown => Code::Conflict("nothing_to_undo"),
         }

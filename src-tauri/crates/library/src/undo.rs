@@ -62,7 +62,7 @@ pub struct Undone {
 /// can be undone again.
 ///
 /// # Errors
-/// [`EditError::NothingToUndo`], [`EditError::ActionUnknown`], or the ledger cannot write.
+/// [`EditError::NothingToUndo`], [`EditError::ActionUnknown`], [`EditError::UsedSince`], or the ledger cannot write.
 pub async fn undo(library: &Library, wanted: Option<ActionId>) -> Result<Undone> {
     // Two undos at the same time would refer to the same action.
     let _alone = library.core().writing().exclusive().await;
@@ -145,6 +145,9 @@ fn find(
     let edits = view.repetition(action.name)?;
     expect_shown(view, &edits)?;
     expect_label_shown(view, &action)?;
+    if wanted.is_some() && view.is_built_on(action.name)? {
+        return Err(EditError::UsedSince.into());
+    }
     Ok((action, edits))
 }
 

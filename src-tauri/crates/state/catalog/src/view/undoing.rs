@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use kinfolio_chain::{DeviceId, EditId};
 use kinfolio_edits::ids::FileHash;
+use kinfolio_edits::label::LabelRename;
 use kinfolio_edits::payload::{ActionName, LibraryEdit, PhotoChange};
 use kinfolio_edits::photo::Action;
 
@@ -47,6 +48,43 @@ impl View {
             }
         }
         Ok(idle)
+    }
+
+    /// Whether a later action of the same device builds on this one, so that an undo of this one alone would take
+    /// that person's work along. For example, Ben puts a photo of Anna's import into an album, or adds photos to the
+    /// album that she has just renamed. A value of a photo is no such case, because an undo leaves later values alone.
+    pub fn is_built_on(&self, name: ActionName) -> Result<bool, CatalogError> {
+        let Some(&(at, _)) = self.steps(name)?.last() else {
+            return Ok(false);
+        };
+        let edits = self.repetition(name)?;
+        let brought = brought_in(&edits);
+        let renames = Vec::from_iter(edits.iter().filter_map(|edit| match edit {
+            LibraryEdit::LabelMoved(rename) => Some(rename),
+            _ => None,
+        }));
+        if brought.is_empty() && renames.is_empty() {
+            return Ok(false);
+        }
+        for later in self.shown.actions_after(name.device, at)? {
+            if self.changed_nothing(later)? {
+                continue;
+            }
+            for edit in self.repetition(later)? {
+                let uses_photo = matches!(&edit, LibraryEdit::Change { photos, .. }
+                    if photos.iter().any(|id| brought.contains(id)));
+                if uses_photo || renames.iter().any(|rename| uses_name(&edit, rename)) {
+                    return Ok(true);
+                }
+            }
+            // An import can bring the old name back without an edit that names it.
+            for rename in &renames {
+                if !rename.moves_below_itself() && !self.labelled(rename)?.is_empty() {
+                    return Ok(true);
+                }
+            }
+        }
+        Ok(false)
     }
 
     /// The actions after [`View::last_action`], the last one first, and that action. They changed nothing, but are the
@@ -149,5 +187,37 @@ impl View {
             }
         }
         Ok(has_photos)
+    }
+}
+
+/// The photos that go to the trash if these edits are undone: those of an import or a restore. *Keep this* is neither,
+/// although it writes the same value for the photo that stays.
+fn brought_in(edits: &[LibraryEdit]) -> BTreeSet<FileHash> {
+    let mut brought = BTreeSet::new();
+    for edit in edits {
+        if let LibraryEdit::Change { photos, change } = edit {
+            match change.trash {
+                Some(true) => return BTreeSet::new(),
+                Some(false) => brought.extend(photos),
+                None => {}
+            }
+        }
+    }
+    brought
+}
+
+/// Whether an edit uses the old or the new name of a rename.
+fn uses_name(edit: &LibraryEdit, rename: &LabelRename) -> bool {
+    let is_one = |label: &String| rename.affects(label) || rename.can_produce(label);
+    match edit {
+        LibraryEdit::Change { change, .. } => {
+            change.adds(rename.list).iter().any(is_one)
+                || change.removes(rename.list).iter().any(is_one)
+        }
+        LibraryEdit::LabelMade { list, label } => *list == rename.list && is_one(label),
+        LibraryEdit::LabelMoved(later) => {
+            later.list == rename.list && (is_one(&later.from) || later.to.iter().any(is_one))
+        }
+        _ => false,
     }
 }
