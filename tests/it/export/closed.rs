@@ -185,24 +185,6 @@ fn embedding_brings_back_no_removed_position_or_caption() {
 }
 
 #[test]
-fn a_tag_that_is_removed_from_a_video_does_not_leave_inside_it() {
-    let home = Household::found();
-    for (name, tags) in [("kept.mp4", "garden"), ("removed.mp4", "garden,Secret")] {
-        let options = format!("-pix_fmt yuv420p -metadata keywords={tags}");
-        make(&home.folder("in").join(name), &options);
-    }
-    import(&home, &home.folder("in"));
-    home.run(["edit", "removed.mp4", "--remove-tag", "Secret"])
-        .succeeded();
-
-    export(&home, "out", "--embed");
-
-    let (before, after) = (files(&home.folder("in")), files(&home.folder("out")));
-    assert!(after["kept.mp4"] == before["kept.mp4"]);
-    assert!(!String::from_utf8_lossy(&after["removed.mp4"]).contains("Secret"));
-}
-
-#[test]
 fn a_command_has_the_defaults_of_the_app() {
     let home = Household::found();
     make(

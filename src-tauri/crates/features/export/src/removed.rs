@@ -3,13 +3,9 @@
 //! Most pictures are corrected in place. A HEIC photo, a raw file or a video cannot be, and a sidecar that says "no
 //! position" does not help when the file beside it still has the family's address. Such a file is treated like an
 //! edited photo: a picture is drawn as a JPEG, and a video is rewritten.
-//!
-//! A video keeps its frames when it is rewritten, so that is also done for a removed tag, title or rating. A picture
-//! would lose its quality.
 
 use kinfolio_catalog::{Kind, PhotoFile};
 use kinfolio_core::error::Result;
-use kinfolio_formats::details::Removed;
 use kinfolio_formats::sidecars::SidecarDetails;
 use kinfolio_formats::taken::FileDates;
 use kinfolio_pixels::source::Source;
@@ -26,13 +22,8 @@ pub(crate) async fn without_removed(exporter: &Exporter, copy: PhotoCopy) -> Res
         return Ok(copy);
     }
     let details = Details::read(exporter, &copy.photo).await?;
-    let is_video = copy.photo.metadata.kind == Kind::Video;
-    let removed = Some(details.now.removed.clone())
-        .filter(|_| is_video)
-        .unwrap_or_default();
-    let has_lost_more = !removed.tags.is_empty() || removed.title || removed.rating;
-    if !(details.are_corrected() || has_lost_more)
-        || !has_removed_values(exporter, &copy.photo, removed).await?
+    if !details.are_corrected()
+        || !has_removed_values(exporter, &copy.photo).await?
         || copy
             .with_embedded_details(exporter, details)
             .await?
@@ -43,14 +34,9 @@ pub(crate) async fn without_removed(exporter: &Exporter, copy: PhotoCopy) -> Res
     copy::cleaned(exporter, copy.photo, Purpose::Export).await
 }
 
-/// Whether the file itself has a position or caption that its photo has lost, or any of what is `removed`. The record
-/// cannot tell, because it also has the values from sidecars, and a raw file must not become a JPEG for a caption that
-/// only its sidecar had.
-async fn has_removed_values(
-    exporter: &Exporter,
-    photo: &PhotoFile,
-    removed: Removed,
-) -> Result<bool> {
+/// Whether the file itself has a position or caption that its photo has lost. The record cannot tell, because it also
+/// has the values from sidecars, and a raw file must not become a JPEG for a caption that only its sidecar had.
+async fn has_removed_values(exporter: &Exporter, photo: &PhotoFile) -> Result<bool> {
     exporter.files.fetch_original(photo).await?;
     let path = exporter.stores().originals.path(&photo.id);
     let photo = photo.clone();
@@ -67,10 +53,7 @@ async fn has_removed_values(
             Some(now) => photo.position_by_hand && !now.is_near(old),
             None => true,
         });
-        let has_more = in_file.tags.iter().any(|tag| removed.tags.contains(tag))
-            || removed.title && !in_file.title.is_empty()
-            || removed.rating && in_file.rating > 0;
-        Ok(has_old_position || has_more || photo.caption.is_empty() && !in_file.caption.is_empty())
+        Ok(has_old_position || photo.caption.is_empty() && !in_file.caption.is_empty())
     };
     exporter.tasks().blocking(compare).await
 }
