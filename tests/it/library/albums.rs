@@ -228,6 +228,7 @@ fn labels_and_searches_named_with_dots_get_names_that_a_browser_can_ask_for() {
         let search = json!({ "name": name, "query": "rating:5" });
         let _ = client.send("POST", "/api/v1/searches", &search).is(200);
     }
+    home.finds("album:\"..\" tag:..", 1);
     for (name, in_path) in [("․", "%E2%80%A4"), ("‥", "%E2%80%A5")] {
         assert_eq!(letters(&client, in_path), "a");
         home.finds(&format!("tag:\"{name}\""), 1);

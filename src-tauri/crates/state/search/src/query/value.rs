@@ -2,7 +2,7 @@
 
 use std::ops::Bound;
 
-use kinfolio_catalog::{Safety, field};
+use kinfolio_catalog::{LabelKind, Safety, field};
 use kinfolio_messages::MessageText;
 
 use super::parser::{Value, in_each_spelling, shown, words, wrong};
@@ -86,10 +86,7 @@ pub(super) fn field(start: usize, name: &str, value: &Value) -> Result<Node, Que
 
 fn tag(value: &Value) -> Result<Node, QueryError> {
     let parts: Vec<_> = value.text.split('/').map(str::trim).collect();
-    let label = Label {
-        typed: parts.join("/"),
-        ..label(value)
-    };
+    let label = label(value, LabelKind::Tags, parts.join("/"));
     if label.path.split('/').any(str::is_empty) {
         return Err(wrong(value.at, messages::TAG_EMPTY_PART));
     }
@@ -97,13 +94,19 @@ fn tag(value: &Value) -> Result<Node, QueryError> {
 }
 
 fn album(value: &Value) -> Result<Node, QueryError> {
-    Ok(Node::Album(label(value)))
+    Ok(Node::Album(label(
+        value,
+        LabelKind::Albums,
+        value.text.trim().to_owned(),
+    )))
 }
 
-fn label(value: &Value) -> Label {
+/// A name is looked for as it is stored. For example, a search that was saved as `album:".."` finds the album `‥`.
+fn label(value: &Value, list: LabelKind, typed: String) -> Label {
+    let typed = list.label(&typed).unwrap_or(typed);
     Label {
-        typed: value.text.trim().to_owned(),
-        path: fold::path(value.text.trim()),
+        path: fold::path(&typed),
+        typed,
         part: if value.quoted {
             Vec::new()
         } else {
