@@ -158,6 +158,15 @@ fn all_devices_tell_that_two_of_them_have_renamed_one_album() {
     for n in 0..3 {
         assert_eq!(names(n), json!([["Greece", "Crete"], ["Snow", null]]));
     }
+
+    // The other name can be that of an album with only hidden photos.
+    let secret = store(&three, "secret");
+    three.homes[0].json(["edit", &secret, "--add-album", "Greece"]);
+    let hide = |state| three.homes[0].json(["edit", &secret, "--hide", state]);
+    hide("on");
+    assert_eq!(names(0), json!([["Greece", null], ["Snow", null]]));
+    hide("off");
+
     three.homes[0].json(["albums", "rename", "Greece", "Crete"]);
     assert_eq!(names(0), json!([["Crete", null], ["Snow", null]]));
 }

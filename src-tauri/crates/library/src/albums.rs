@@ -22,9 +22,9 @@ use kinfolio_environment::now_ms;
 use parking_lot::Mutex;
 use tokio::time::Instant;
 
-use crate::Library;
 use crate::household::change_settings;
 use crate::messages::SMART_ALBUM_ABOUT_HOME;
+use crate::{Library, withheld};
 
 pub use kinfolio_catalog::album::{Album, AlbumOrder, AlbumSetting};
 pub use kinfolio_core::reading::albums::query;
@@ -99,11 +99,18 @@ pub async fn list(library: &Library, of_whole_photos: bool) -> Result<Vec<Listed
             let belongs = |photo: &PhotoFile| {
                 !photo.trashed && (album.search.is_some() || photo.albums.contains(&label.name))
             };
+            // The other name may have been that of an album of hidden photos, which was merged into this one.
+            let mut replaced_name = replaced.remove(&label.name);
+            if replaced_name.is_some() {
+                let photos = view.with_label(LabelKind::Albums, &label.name)?;
+                let has_hidden = withheld::is_among(view, photos.into_iter())?;
+                replaced_name = replaced_name.filter(|_| !has_hidden);
+            }
             Ok(Listed {
                 is_shared: in_cloud.contains(&label.name)
                     || album.links.values().any(|link| !link.is_expired(now_ms())),
                 cover: cover.filter(belongs),
-                replaced_name: replaced.remove(&label.name),
+                replaced_name,
                 name: label.name,
                 count: label.count,
                 album,
