@@ -39,8 +39,11 @@ impl State {
         before == Some(Absence::Unconfirmed)
     }
 
-    /// Removes the problems that a successful opening has disproved, and returns whether there were any.
+    /// Removes the problems that a successful opening has disproved, and returns whether a worker can go on. That is
+    /// also one whose error was never shown. Workers that fail in every round do not wake each other.
     pub(super) fn end_absence(&mut self) -> bool {
+        let mut pausing = self.absences.keys();
+        let was_missed = pausing.any(|work| !self.troubles.contains_key(work));
         let confirmed = self
             .absences
             .extract_if(.., |_, absence| *absence == Absence::Confirmed);
@@ -48,7 +51,7 @@ impl State {
         for &work in &ended {
             self.remove_problem(work);
         }
-        !ended.is_empty()
+        was_missed || !ended.is_empty()
     }
 }
 
@@ -83,7 +86,7 @@ mod tests {
         assert!(!state.note_round(Work::Ledger, Some(&replaced)));
         assert!(!state.note_round(Work::Ledger, None));
         assert!(!state.note_round(Work::Ledger, Some(&replaced)));
-        assert!(!state.end_absence());
+        assert!(state.end_absence());
         assert!(state.note_round(Work::Ledger, Some(&replaced)));
 
         let full = store_error(BackupStoreError::Full { backup });
