@@ -1,6 +1,7 @@
 //! Where a person sits before the UI: at the desktop's window, or at Chromium against `kinfolio
 //! serve`. A journey that is the same at both is written once.
 
+use std::hash::{DefaultHasher, Hasher};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -417,9 +418,19 @@ impl Chromium {
 pub fn trust(profile: &Path, certificate: &Path) -> Result<(), Failure> {
     let store = profile.join(".pki/nssdb");
     std::fs::create_dir_all(&store)?;
+    // The store refuses a nickname that another certificate has, such as the one before a replacement.
+    let mut nickname = DefaultHasher::new();
+    nickname.write(&std::fs::read(certificate)?);
     let mut add = Command::new("certutil");
-    add.args(["-A", "-n", "Kinfolio", "-t", "C,,", "-i"])
-        .arg(certificate);
+    add.args([
+        "-A",
+        "-n",
+        &nickname.finish().to_string(),
+        "-t",
+        "C,,",
+        "-i",
+    ])
+    .arg(certificate);
     run(add.arg("-d").arg(format!("sql:{}", store.display()))).map(drop)
 }
 
