@@ -1,11 +1,15 @@
 <script lang="ts">
-  import { getConnection } from '../app/parts';
+  import { getConnection, getEditing } from '../app/parts';
   import Icon from '../design/Icon.svelte';
   import { t, texts } from '../i18n/i18n';
   import ConnectButton from '../offline/ConnectButton.svelte';
 
   const connection = getConnection();
+  const { drafts } = getEditing();
 </script>
+
+<!-- A typed caption that waits for the PC would end with this tab. -->
+<svelte:window onbeforeunload={(event) => drafts.isEmpty || event.preventDefault()} />
 
 <div
   class="banner"

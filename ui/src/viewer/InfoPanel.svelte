@@ -154,7 +154,7 @@
       {#key photo.id}<Versions {photo} />{/key}
     {/if}
     {#if photo.files?.length}<OtherFiles {photo} />{/if}
-    <OwnFields {record} fields={editable ? viewer.fields : []} />
+    {#key record}<OwnFields {record} fields={editable ? viewer.fields : []} />{/key}
     <Findings {photo} />
     <Labels {record} list="albums" />
     <StoredOn {photo} />

@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import { getEditing } from '../app/parts';
   import type { OwnField } from '../backend/types';
   import { t } from '../i18n/i18n';
   import { numberOf } from './facts';
@@ -9,7 +11,13 @@
     fields: readonly OwnField[];
   }
 
-  const { record, fields }: Props = $props();
+  const { fields, ...props }: Props = $props();
+  // The fields are created again for each photo, and may still save a text when the viewer is closed.
+  const record = untrack(() => props.record);
+  const unsent = getEditing().drafts;
+  /** For each field with a typed text, the function that hands it over to `unsent`. */
+  const releases = Object.create(null) as Record<string, (() => void) | undefined>;
+  let saving = Promise.resolve();
 
   const id = $props.id();
   /** Typed text, while the user edits a field or after a value was rejected. */
@@ -29,18 +37,29 @@
     return value === undefined || choices.includes(value) ? choices : [...choices, value];
   }
 
-  function draft(name: string, text: string) {
+  const target = (name: string) => ({ id: record.id, field: 'own', name }) as const;
+  const sent = ({ type }: OwnField, text: string) => (type === 'number' ? numberOf(text) : text);
+
+  function draft(field: OwnField, text: string) {
+    const { name } = field;
     drafts = { ...drafts, [name]: text };
+    releases[name] ??= unsent.show(target(name));
+    unsent.set(target(name), sent(field, text));
   }
 
   function forget(name: string) {
     drafts = Object.fromEntries(Object.entries(drafts).filter(([key]) => key !== name));
+    unsent.set(target(name), null);
+  }
+
+  function end(field: OwnField) {
+    saving = saving.then(() => save(field));
   }
 
   async function save(field: OwnField) {
     const text = drafts[field.name];
     if (text === undefined) return;
-    const taken = await record.setField(field, field.type === 'number' ? numberOf(text) : text);
+    const taken = await record.setField(field, sent(field, text));
     // Keep a rejected value for correction, unless the user has already changed it.
     if (taken && drafts[field.name] === text) forget(field.name);
   }
@@ -52,6 +71,13 @@
       void record.setField(field, values[field.name] ?? '');
     }
   }
+
+  // Back closes the viewer without leaving the field first.
+  onDestroy(async () => {
+    await saving;
+    for (const release of Object.values(releases)) release?.();
+    await unsent.send();
+  });
 </script>
 
 {#each fields as field, index (field.name)}
@@ -71,8 +97,8 @@
         class="input"
         value={shown(field.name)}
         onchange={(event) => {
-          draft(field.name, event.currentTarget.value);
-          void save(field);
+          draft(field, event.currentTarget.value);
+          end(field);
         }}
       >
         <option value="">–</option>
@@ -91,8 +117,8 @@
         maxlength="2000"
         placeholder={t('info.field.empty')}
         value={shown(field.name)}
-        oninput={(event) => draft(field.name, event.currentTarget.value)}
-        onblur={() => void save(field)}
+        oninput={(event) => draft(field, event.currentTarget.value)}
+        onblur={() => end(field)}
         onkeydown={(event) => onKey(event, field)}
       />
     {/if}

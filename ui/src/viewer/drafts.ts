@@ -1,6 +1,7 @@
 /**
- * Titles and captions that were typed and are not in the library yet. They outlast their field and a reload of the
- * page, and are sent as soon as the library answers. Each tab has its own, so that none sends what another is typing.
+ * Titles, captions and values of custom fields that were typed and are not in the library yet. They outlast their field
+ * and a reload of the page, and are sent as soon as the library answers. Each tab has its own, so that none sends what
+ * another is typing.
  */
 import { codeOf, isGone, messageOf, type Backend } from '../backend/backend';
 import { t } from '../i18n/i18n';
@@ -9,10 +10,7 @@ import type { TextField } from './record.svelte';
 const KEY = 'kinfolio.drafts';
 
 /** A text of one photo. */
-export interface Target {
-  id: string;
-  field: TextField;
-}
+export type Target = { id: string; field: TextField } | { id: string; field: 'own'; name: string };
 
 type Draft = Target & { text: string };
 
@@ -27,6 +25,10 @@ export class Drafts {
   constructor(backend: Backend, notify: (text: string) => void) {
     this.backend = backend;
     this.notify = notify;
+  }
+
+  get isEmpty(): boolean {
+    return this.all.length === 0;
   }
 
   of(target: Target): string | undefined {
@@ -68,19 +70,27 @@ export class Drafts {
 
   /** A caption that arrives late is not shared, because the photo may have got another link meanwhile. */
   private async save(draft: Draft): Promise<void> {
+    const text = draft.text.trim();
+    const change =
+      draft.field === 'own' ? { fields: { [draft.name]: text || null } } : { [draft.field]: text };
     try {
-      await this.backend.edit(draft.id, { [draft.field]: draft.text.trim() });
+      await this.backend.edit(draft.id, change);
       if (this.all.includes(draft)) this.set(draft, null);
     } catch (error) {
       // The draft stays, also for a photo that seems gone: it may be a hidden one that is locked again.
       if (codeOf(error) === 'unreachable' || isGone(error)) return;
-      this.notify(t(`info.${draft.field}.failed`, { reason: messageOf(error) }));
+      const reason = messageOf(error);
+      if (draft.field !== 'own') return this.notify(t(`info.${draft.field}.failed`, { reason }));
+      // A word in a field for numbers would be refused at every start, so the notice repeats it instead.
+      if (this.all.includes(draft)) this.set(draft, null);
+      this.notify(t('info.field.lost', { text, name: draft.name, reason }));
     }
   }
 }
 
 function isSame(one: Target, other: Target): boolean {
-  return one.id === other.id && one.field === other.field;
+  const nameOf = (target: Target) => (target.field === 'own' ? target.name : '');
+  return one.id === other.id && one.field === other.field && nameOf(one) === nameOf(other);
 }
 
 function read(): Draft[] {

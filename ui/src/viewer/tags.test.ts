@@ -153,6 +153,8 @@ describe('tags in the viewer', () => {
     await screen.findByTestId('offline-banner');
     await fireEvent.keyDown(document.body, { key: 'ArrowRight' });
     await waitFor(() => expect(openId()).not.toBe(id));
+    // Only this tab has the caption, so closing it is a question.
+    expect(dispatchEvent(new Event('beforeunload', { cancelable: true }))).toBe(false);
     backend.edit.mockClear();
     backend.unreachable = false;
     await expectSent(backend.edit, id, { caption: 'At the lake' });

@@ -9,6 +9,7 @@ import { faults as faultsIn } from '../testing/accessibility';
 import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
 import { aPhoto, copiesOn, deviceId, DISK_FULL, ORIGINAL_UNREACHABLE, photoId } from '../testing/fixtures';
 import { expectSent, holdNext, onNext } from '../testing/requests';
+import { Drafts } from './drafts';
 
 let app: App;
 let backend: ScriptedBackend;
@@ -237,6 +238,19 @@ describe('the information panel', () => {
     await waitFor(() => expect(field.value).toBe('12.50'));
     await write('');
     await expectEdit({ fields: { Price: null } });
+  });
+
+  it.each(['Back', 'a reload'])('saves a custom field once if %s comes while it is typed', async (way) => {
+    await open({}, {}, () => backend.fields.mockResolvedValue([{ name: 'Price', type: 'number' }]));
+    await shown();
+    const id = openId();
+    await fireEvent.input(await screen.findByTestId('own-field'), { target: { value: '12,50' } });
+    onNext(backend.edit, () => backend.setPhotos([id], { fields: { Price: '12.50' } }));
+    if (way === 'Back') app.browsing.viewer.close();
+    else await new Drafts(backend, () => {}).send();
+    await expectSent(backend.edit, id, { fields: { Price: '12.50' } });
+    await app.editing.drafts.send();
+    expect(backend.edit).toHaveBeenCalledTimes(1);
   });
 
   it('keeps the fields that have been defined since', async () => {
