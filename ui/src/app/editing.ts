@@ -1,6 +1,6 @@
 /** Changes to photos, albums and tags, and undoing them. */
 import { codeOf, messageOf } from '../backend/backend';
-import type { Undoable } from '../backend/types';
+import type { Undoable, Undone } from '../backend/types';
 import { redoneLine, undoneLine } from '../history/change-texts';
 import { Conflicts } from '../household/conflicts.svelte';
 import { t, texts } from '../i18n/i18n';
@@ -22,7 +22,11 @@ export class Editing {
   readonly conflicts: Conflicts;
   readonly removed: RemovedPhotos;
   readonly drafts: Drafts;
+  /** The names and ticks of proposals whose dialog was closed, for example by Escape or Back. */
+  readonly unfinished = new Map<string, { typed: string; ticks: Map<string, boolean> }>();
 
+  /** By action, the number of its photos that were as wanted before it. Its undo counts them too. */
+  private readonly already = new Map<string | undefined, number>();
   private readonly isLastAction: () => boolean;
 
   /** `isLastAction` says whether the action that has just finished is the last one that was made here. */
@@ -61,7 +65,8 @@ export class Editing {
   }
 
   /** Reports a finished change and whether it is still pending. Offers to undo exactly that change. */
-  undoable(text: string, { state, action }: Undoable): void {
+  undoable(text: string, { state, action, already }: Undoable & { already?: number }): void {
+    if (action && already) this.already.set(action, already);
     const waits = state === 'pending' ? ` ${t('undo.waits')}` : '';
     const undo = { label: t('command.undo'), run: () => void this.undo(action), undoes: this.isLastAction() };
     this.notices.notify(text + waits, 'done', action ? undo : null);
@@ -87,7 +92,7 @@ export class Editing {
       // One of them is no longer true. The notice of a named action has gone with its button.
       if (!action) this.notices.dismissDone();
       const redo = { label: t('command.redo'), run: () => void this.redo(done.action) };
-      this.notices.notify(undoneLine(done), 'done', redo, true);
+      this.notices.notify(undoneLine(this.counted(done, done.action)), 'done', redo, true);
     } catch (error) {
       if (codeOf(error) === 'nothing_to_undo')
         this.notices.notify(t(action ? 'undo.already' : 'undo.nothing'), 'done');
@@ -104,7 +109,8 @@ export class Editing {
       const done = await this.connection.backend.redo(action);
       if (!action) this.notices.dismissDone();
       if (done.undone === 0 && !done.label) this.notices.notify(t('redo.none'), 'done');
-      else this.undoable(redoneLine(done), done);
+      else
+        this.undoable(redoneLine(this.counted(done, action)), { ...done, already: this.already.get(action) });
     } catch (error) {
       if (codeOf(error) === 'nothing_to_redo') this.notices.notify(t('redo.nothing'), 'done');
       else this.notices.notify(t('redo.failed', { reason: messageOf(error) }));
@@ -121,6 +127,12 @@ export class Editing {
   stop(): void {
     this.conflicts.stop();
     this.removed.stop();
+  }
+
+  /** Leaves out the photos that `action` did not change, as its own notice did. */
+  private counted(done: Undone, action?: string): Undone {
+    const changed = done.undone - (this.already.get(action) ?? 0);
+    return changed > 0 ? { ...done, undone: changed } : done;
   }
 
   /**

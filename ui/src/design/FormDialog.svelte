@@ -90,8 +90,9 @@
         {@render hint()}
       </p>
     {/if}
-    {#if acting.fault}<p class="fault" role="alert" data-testid="{name}-fault">{acting.fault}</p>{/if}
     <div class="end">
+      <!-- It stays in view with the buttons while a tall dialog scrolls. -->
+      {#if acting.fault}<p class="fault" role="alert" data-testid="{name}-fault">{acting.fault}</p>{/if}
       {#if other}<div class="other">{@render other()}</div>{/if}
       <button class="button" type="button" onclick={onclose}
         >{isUnstoppable ? t('app.close') : (decline ?? t('ask.cancel'))}</button
@@ -113,6 +114,10 @@
   p {
     overflow-wrap: anywhere;
     text-wrap: pretty;
+  }
+
+  .end > .fault {
+    flex-basis: 100%;
   }
 
   .other {

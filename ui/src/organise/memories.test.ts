@@ -123,10 +123,14 @@ describe('the picker', () => {
     await fireEvent.keyDown(tile as HTMLElement, { key: 'a', ctrlKey: true });
     await screen.findByText('Add 59 photos');
     expect(asksBeforeReload()).toBe(true);
-    backend.editMany.mockResolvedValue({ state: 'committed', height: 1, photos: 59, already: 40 });
+    const added = { state: 'committed', height: 1, action: 'one' } as const;
+    backend.editMany.mockResolvedValue({ ...added, photos: 59, already: 40 });
     await click('add-photos-go');
     await screen.findByText(/Added 19 photos to .*Crete.* 40 were in it already\./);
     expect(asksBeforeReload()).toBe(false);
+    backend.undo.mockResolvedValue({ ...added, undone: 59, skipped: 0, change: { add_albums: ['Crete'] } });
+    await fireEvent.click(screen.getByRole('button', { name: 'Undo' }));
+    await screen.findByText(/Undone: .* 19 photos/);
   });
 });
 

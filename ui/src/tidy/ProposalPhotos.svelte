@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount, type Snippet } from 'svelte';
+  import { onDestroy, onMount, untrack, type Snippet } from 'svelte';
   import { SvelteMap } from 'svelte/reactivity';
   import { getEditing } from '../app/parts';
   import type { CardName, Counted, TidyBody } from '../backend/types';
@@ -26,15 +26,18 @@
   }
 
   const { title, offer, go, card, act, onclose, children }: Props = $props();
-  const { organise } = getEditing();
+  const { organise, unfinished } = getEditing();
 
   /** Photos that are shown at first, and with each request for more. */
   const STEP = 120;
 
+  const key = untrack(() => `${card} ${offer.album?.title ?? title} ${offer.photos[0]?.id}`);
+  const begun = unfinished.get(key);
+  let isDone = false;
   /** The ticks that the person has set or removed. They stay when a trip gets other days. */
-  const ticks = new SvelteMap<string, boolean>();
+  const ticks = new SvelteMap<string, boolean>(begun?.ticks);
   let limit = $state(STEP);
-  let typed = $state('');
+  let typed = $state(begun?.typed ?? '');
   /** The album that has the typed name already, while the person is asked about it. */
   let twin = $state.raw<Counted | null>(null);
 
@@ -61,6 +64,7 @@
   });
 
   onMount(() => (album ? organise.show() : undefined));
+  onDestroy(() => (isDone ? unfinished.delete(key) : unfinished.set(key, { typed, ticks })));
 
   /** Whether no album has the name yet. People also type a name as the app shows it in their language. */
   function isNameFree(): boolean {
@@ -72,10 +76,11 @@
     return twin === null;
   }
 
-  function send(name: string): Promise<void> {
+  async function send(name: string): Promise<void> {
     const except = idsOf(photos.filter((photo) => photo.proposed !== false && !isTicked(photo)));
     const also = idsOf(ticked.filter(({ proposed }) => proposed === false));
-    return act(idsOf(ticked), { except, ...(also.length > 0 && { also }), ...(name && { name }) });
+    await act(idsOf(ticked), { except, ...(also.length > 0 && { also }), ...(name && { name }) });
+    isDone = true;
   }
 
   /** The time of day tells the photos of a trip's first and last day from those at home. */

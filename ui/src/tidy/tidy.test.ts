@@ -111,6 +111,17 @@ afterEach(() => {
   cleanup();
 });
 
+it('has the name and the ticks of a trip again after Escape', async () => {
+  await openRome();
+  await fireEvent.input(screen.getByTestId('proposed-name'), { target: { value: 'Easter' } });
+  await fireEvent.click(screen.getByLabelText('Photo 3'));
+  await fireEvent(screen.getByTestId('proposed'), new Event('cancel'));
+  await waitFor(() => expect(screen.queryByTestId('proposed')).toBeNull());
+  await fireEvent.click(screen.getByTestId('proposal-change'));
+  expect(await screen.findByLabelText('Photo 3')).toHaveProperty('checked', false);
+  expect(screen.getByTestId('proposed-name')).toHaveProperty('value', 'Easter');
+});
+
 it('accepts only the proposals that it has shown, and says so if they have changed', async () => {
   const { backend } = await openTidyUp();
   backend.answerProposals.mockRejectedValue(new BackendError('proposals_changed', 'Look again.'));
