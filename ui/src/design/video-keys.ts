@@ -5,13 +5,13 @@ const USES = ['play', 'pause', 'seeking', 'volumechange', 'ratechange', 'fullscr
 
 /**
  * After a click on Play or on the time line, Chromium leaves the focus on that control, and the page gets no key from
- * there. So the focus moves to the video itself, where Space still pauses. Somebody who has reached a control with Tab
- * stays on it.
+ * there. So the focus moves to the video itself, where Space still pauses. Somebody who has reached another control
+ * than Play with Tab stays on it, because its arrows are needed there.
  */
 export function passKeys(video: HTMLVideoElement): () => void {
   const onUse = ({ type }: Event) => {
-    const isByMouse = type === 'fullscreenchange' || video.matches(':hover');
-    if (isByMouse && document.activeElement === video) video.focus();
+    const mayMove = ['play', 'pause', 'fullscreenchange'].includes(type) || video.matches(':hover');
+    if (mayMove && document.activeElement === video) video.focus();
   };
   for (const type of USES) video.addEventListener(type, onUse);
   return () => USES.forEach((type) => video.removeEventListener(type, onUse));

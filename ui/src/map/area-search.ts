@@ -6,6 +6,8 @@ export interface AreaResult {
   area: KnownArea;
   /** Whether the typed text is a whole name of it. */
   isWhole: boolean;
+  /** That name, or else its usual one. */
+  name: string;
 }
 
 export class AreaSearch {
@@ -24,8 +26,9 @@ export class AreaSearch {
       const key = `${area.names[0]} ${area.country}`;
       const isWhole = names.includes(letters);
       const fits = isWhole || names.some((name) => begins(name, letters));
-      if (fits && (!found.has(key) || (isWhole && !found.get(key)?.isWhole)))
-        found.set(key, { area, isWhole });
+      if (!fits || (found.has(key) && (!isWhole || found.get(key)?.isWhole))) continue;
+      const name = area.names.find((one) => spelled(one) === letters) ?? area.names[0] ?? '';
+      found.set(key, { area, isWhole, name });
     }
     return [...found.values()];
   }

@@ -6,7 +6,6 @@ import type { TownResult, TownSearch } from './town-search';
 import { countryNames, namesOf, type Label } from './labels';
 import { parsePosition, writePosition } from './position';
 import type { Atlas } from './packed';
-import type { KnownArea } from './place-file';
 import { grown, rounded, toPosition, type Position } from './projection';
 import type { Shape } from './shapes';
 import { plain } from './spelling';
@@ -134,7 +133,7 @@ function ranked(
         ([area.german, ...area.names].includes(name) && overlaps(area.bounds, [...position, ...position])),
     );
   const ofTown = (town: TownResult) => ({ place: townPlace(town), isWhole: town.isWhole });
-  const ofArea = ({ area, isWhole }: AreaResult) => ({ place: areaPlace(area), isWhole });
+  const ofArea = (found: AreaResult) => ({ place: areaPlace(found), isWhole: found.isWhole });
   return {
     found: [
       ...towns.filter(leads).map(ofTown),
@@ -210,7 +209,9 @@ function ownPlace({ name, position: [lat = 0, lon = 0] }: OwnPlaceBody): Place {
   return { key: `own ${name}`, name, where, position: [lat, lon], zoom: SPOT_ZOOM, bounds: null };
 }
 
-function areaPlace({ names: [name = ''], german, country, bounds }: KnownArea): Place {
+function areaPlace({ area, name: typed }: AreaResult): Place {
+  const { names, german, country, bounds } = area;
+  const [name = ''] = names;
   const [south, west, north, east] = bounds;
   const isSpot = Math.max(north - south, east - west) <= SPOT_DEGREES;
   const within = namesOf({ code: country, name: '' })[0] ?? '';
@@ -218,7 +219,8 @@ function areaPlace({ names: [name = ''], german, country, bounds }: KnownArea): 
   const where = isSpot || within === '' ? within : t('map.find.area', { country: within });
   return {
     key: `area ${name} ${country}`,
-    name: (texts.language === 'de' && german) || name,
+    // The data does not say which name of an island or a lake is the German one, so `Kreta` stays as it was typed.
+    name: texts.language === 'de' ? german || typed : name,
     where,
     position: [(south + north) / 2, (west + east) / 2],
     zoom: SPOT_ZOOM,

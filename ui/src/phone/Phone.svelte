@@ -25,7 +25,7 @@
     known: count('known'),
     trashed: count('trashed'),
     purged: count('purged'),
-    failed: count('empty', 'other', 'large', 'full', 'refused'),
+    failed: count('empty', 'other', 'large', 'full', 'removed', 'refused'),
   });
   const done = $derived(items.length - count('waiting', 'sending'));
   const summary = $derived(

@@ -14,9 +14,9 @@ const RETRY_MS = 1500;
 /** The unfinished uploads by file, so that they continue when the same files are chosen again. */
 const UPLOADS_KEY = 'kinfolio.phone.uploads';
 
-export type Outcome = 'sent' | 'known' | 'empty' | 'other' | 'large' | 'full' | 'refused';
+export type Outcome = 'sent' | 'known' | 'empty' | 'other' | 'large' | 'full' | 'removed' | 'refused';
 
-const REFUSALS: Record<number, Outcome> = { 413: 'large', 507: 'full' };
+const REFUSALS: Record<number, Outcome> = { 401: 'removed', 413: 'large', 507: 'full' };
 
 export class Item {
   state = $state<Outcome | 'waiting' | 'sending'>('waiting');

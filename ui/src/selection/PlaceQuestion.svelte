@@ -33,6 +33,8 @@
   let judged = $state(false);
   let begun = $state.raw<Position | null>(null);
   let unread = $state<string | null>(null);
+  /** Whether the map shows an area that was found by its name, which is no position yet. */
+  let showsArea = $state(false);
   let form: FormDialog;
 
   const parsed = $derived(text.trim() === '' ? null : parsePosition(text));
@@ -79,6 +81,7 @@
    * has to choose a place in it.
    */
   function go({ position: at, zoom, bounds }: Place) {
+    showsArea = bounds !== null;
     if (bounds) {
       text = '';
       viewport.fit([bounds]);
@@ -116,7 +119,7 @@
   onclose={() => actions.dismiss()}
   wrong={fault !== null}
 >
-  <p>{t('ask.place.lead')}</p>
+  <p role="status">{t(showsArea && !position ? 'ask.place.spot' : 'ask.place.lead')}</p>
   {#if unread}<p class="fault" role="alert">{t('ask.place.unread', { reason: unread })}</p>{/if}
   <PlaceField testid="ask-find" floats onchoose={go} onenter={() => form.submit()} />
   <div class="world">
