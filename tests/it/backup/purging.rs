@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use harness::house;
 use harness::http::Client;
@@ -164,6 +165,8 @@ fn a_bucket_that_was_offline_catches_up_with_purges_and_reimports() {
     fs::rename(&away, &nas).unwrap();
     all_stored(&client, &ids[1..]);
     assert!(stored(&nas, &ids[0]).is_empty());
+    // The old copy stays until the new one is stored, so it can take a second attempt to delete it.
+    house::advance(Duration::from_secs(20));
     assert_eq!(stored(&nas, &ids[1]).len(), 1);
     let copy = stored(&nas, &ids[1]).pop().unwrap();
     assert!(!copy.ends_with(&ids[1]), "{copy:?}");
