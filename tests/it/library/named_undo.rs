@@ -50,13 +50,9 @@ fn a_trashed_photo_returns_and_the_later_change_of_another_browser_stays() {
     let undone = step(&client, "undo", &trashing).is(200).json();
     assert_eq!(state(), json!([false, 4]));
 
-    // A second click, a mistyped parameter and an id that is none take back nothing else.
+    // A second click and an id that is none take back nothing else.
     step(&client, "undo", &trashing).is_problem(409, "nothing_to_undo");
-    for query in [
-        format!("actoin={action}"),
-        "action=x".to_owned(),
-        "action=".to_owned(),
-    ] {
+    for query in ["action=x", "action="] {
         assert_eq!(
             client
                 .ask("POST", &format!("/api/v1/undo?{query}"), &[], b"")

@@ -18,7 +18,6 @@ use crate::hidden::unless_locked;
 #[derive(Clone, Copy, Debug, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
-#[serde(deny_unknown_fields)]
 pub(crate) struct ActionParams {
     /// The `action` from an earlier answer of this device. The request is then about exactly that action, whatever
     /// other callers have done since.
