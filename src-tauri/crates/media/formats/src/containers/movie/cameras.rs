@@ -3,12 +3,16 @@
 //! Source: ExifTool's tables for QuickTime's user data, Nikon and GoPro.
 
 use encoding_rs::UTF_8;
+use exif::Tag;
 use memchr::memmem::find;
 
 use super::Movie;
 use crate::containers::isobmff::{boxes, child};
+use crate::containers::tiff_directories::Tiff;
 use crate::containers::video_texts::Field;
-use crate::sniff::Format;
+
+/// What precedes the EXIF block in a JPEG.
+const EXIF_START: &[u8] = b"Exif\0\0";
 
 /// Nikon's make and model are among its first tags.
 const NIKON_TAGS_MAX: usize = 8;
@@ -38,9 +42,10 @@ impl Movie {
     }
 
     fn take_exif(&mut self, body: &[u8]) {
-        if let Some(at) = find(body, b"\xff\xd8\xff\xe1") {
-            let photo = crate::exif::read(&body[at..], Format::Jpeg).metadata;
-            self.take_both(photo.camera_make.as_bytes(), photo.camera_model.as_bytes());
+        let block = find(body, EXIF_START).map(|at| &body[at + EXIF_START.len()..]);
+        if let Some(first) = block.and_then(|block| Tiff::of_exif(block).first()) {
+            let text = |tag: Tag| first.bytes(tag.number()).unwrap_or_default();
+            self.take_both(text(Tag::Make), text(Tag::Model));
         }
     }
 
