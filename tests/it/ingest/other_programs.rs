@@ -403,7 +403,8 @@ fn system_immich_is_copied_once_with_albums_people_and_stacks() {
         (&json!(3), &json!("lost.jpg")),
         "{receipt}"
     );
-    let first = "album:Crete person:Anna is:favorite rating:4 harbour taken:2019-07-15 tag:Places/Crete tag:Stacks";
+    let first =
+        "album:Crete person:Anna is:favorite harbour taken:2019-07-15 tag:Places/Crete tag:Stacks";
     expect(
         &home,
         &[

@@ -337,15 +337,11 @@ fn documents_and_parts_among_uploaded_files_are_counted_as_no_photos() {
     let (photo, _) = imported(&home, |taken| vec![taken.to_owned()]);
     let node = home.serve();
     let client = node.client();
-    crate::library::adjustments::upload(&client, "menu.pdf", b"%PDF-1.4");
     let files = client.get("/api/v1/search").json();
-    let ids = Vec::from_iter(
-        files["photos"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .map(|file| &file["id"]),
-    );
+    let menu = crate::library::adjustments::upload(&client, "menu.pdf", b"%PDF-1.4");
+    let listed = files["photos"].as_array().unwrap().iter();
+    let mut ids = Vec::from_iter(listed.map(|file| file["id"].as_str().unwrap()));
+    ids.push(&menu);
     let counts = client.send("POST", "/api/v1/upload-counts", &json!({ "ids": ids }));
     assert_eq!(
         counts.is(200).json(),
