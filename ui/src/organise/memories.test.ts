@@ -128,7 +128,13 @@ describe('the picker', () => {
     await click('add-photos-go');
     await screen.findByText(/Added 19 photos to .*Crete.* 40 were in it already\./);
     expect(asksBeforeReload()).toBe(false);
-    backend.undo.mockResolvedValue({ ...added, undone: 59, skipped: 0, change: { add_albums: ['Crete'] } });
+    backend.undo.mockResolvedValue({
+      ...added,
+      what: 'changed',
+      undone: 59,
+      skipped: 0,
+      change: { add_albums: ['Crete'] },
+    });
     await fireEvent.click(screen.getByRole('button', { name: 'Undo' }));
     await screen.findByText(/Undone: .* 19 photos/);
   });

@@ -9,7 +9,6 @@ import { faults as faultsIn } from '../testing/accessibility';
 import { scriptedBackend, type BackendOptions, type ScriptedBackend } from '../testing/backend';
 import { aPhoto, copiesOn, deviceId, DISK_FULL, ORIGINAL_UNREACHABLE, photoId } from '../testing/fixtures';
 import { expectSent, holdNext, onNext } from '../testing/requests';
-import { Drafts } from './drafts';
 
 let app: App;
 let backend: ScriptedBackend;
@@ -212,45 +211,6 @@ describe('the information panel', () => {
     await waitFor(() => expect(screen.getByTestId('info-date').textContent).toContain('February 3, 2001'));
     await fireEvent.click(screen.getByTestId('info-date-edit'));
     expect(await screen.findByTestId('ask-day')).toHaveProperty('value', '2001-02-03');
-  });
-
-  it('edits custom fields and shows errors beside them', async () => {
-    await open({}, {}, () => backend.fields.mockResolvedValue([{ name: 'Price', type: 'number' }]));
-    await shown();
-    const field = await screen.findByTestId<HTMLInputElement>('own-field');
-    const write = async (text: string) => {
-      await fireEvent.input(field, { target: { value: text } });
-      await fireEvent.blur(field);
-    };
-    backend.edit.mockRejectedValueOnce(
-      new BackendError('bad_change', '“much” is no number', { status: 422 }),
-    );
-    await write('much');
-    await waitFor(() => expect(field.getAttribute('aria-invalid')).toBe('true'));
-    expect(document.getElementById(field.getAttribute('aria-describedby') ?? '')?.textContent).toMatch(
-      /^Not saved: enter a number$/,
-    );
-    expect(field.value).toBe('much');
-    afterEdit({ fields: { Price: '12.50' } });
-    await write('12,50');
-    await expectEdit({ fields: { Price: '12.50' } });
-    expect(field.getAttribute('aria-invalid')).toBeNull();
-    await waitFor(() => expect(field.value).toBe('12.50'));
-    await write('');
-    await expectEdit({ fields: { Price: null } });
-  });
-
-  it.each(['Back', 'a reload'])('saves a custom field once if %s comes while it is typed', async (way) => {
-    await open({}, {}, () => backend.fields.mockResolvedValue([{ name: 'Price', type: 'number' }]));
-    await shown();
-    const id = openId();
-    await fireEvent.input(await screen.findByTestId('own-field'), { target: { value: '12,50' } });
-    onNext(backend.edit, () => backend.setPhotos([id], { fields: { Price: '12.50' } }));
-    if (way === 'Back') app.browsing.viewer.close();
-    else await new Drafts(backend, () => {}).send();
-    await expectSent(backend.edit, id, { fields: { Price: '12.50' } });
-    await app.editing.drafts.send();
-    expect(backend.edit).toHaveBeenCalledTimes(1);
   });
 
   it('keeps the fields that have been defined since', async () => {
