@@ -128,17 +128,16 @@ fn details_that_were_not_read_arrive_and_leave_alone_what_people_have_done() {
 }
 
 #[test]
-fn a_detail_that_is_read_later_and_then_removed_is_not_exported() {
+fn a_caption_that_is_read_later_and_then_removed_is_not_exported() {
     let pc = Situation("unread_details_0_4").updated("library");
     let _node = pc.serve();
     house::advance(house::seconds(35));
-    pc.run(["edit", "film.mp4", "--remove-tag", "birthday"])
-        .succeeded();
+    pc.run(["edit", "film.mp4", "--caption", ""]).succeeded();
     pc.run(["edit", "comment.jpg", "--caption", ""]).succeeded();
     let out = pc.folder("out");
     pc.run(["export", "--embed", "--to", out.to_str().unwrap()])
         .succeeded();
-    for (name, text) in [("film.mp4", "birthday"), ("comment.jpg", "At the lake")] {
+    for (name, text) in [("film.mp4", "First steps"), ("comment.jpg", "At the lake")] {
         let mut files = walkdir::WalkDir::new(&out).into_iter().flatten();
         let file = files.find(|file| file.file_name() == name).unwrap();
         let bytes = std::fs::read(file.path()).unwrap();

@@ -68,7 +68,7 @@ fn arabic_and_hebrew_words_are_found_with_a_joined_article_and_from_any_keyboard
     assert!(library.find("match:forms ים ").contains(&"2".to_owned()));
     assert!(library.find("عل\u{64a} ").contains(&"3".to_owned()));
     // A query that acts takes only the word as it is typed.
-    library.finds(&[("match:exact بحر", "")]);
+    library.finds(&[("match:words بحر", "")]);
 }
 
 #[test]
