@@ -350,6 +350,14 @@ fn a_restored_pc_judges_a_thief_on_top_of_the_familys_last_changes() {
     shares(2_199_647_280, &deeds);
 }
 
+/// The restore follows the branch of the spare PC, on which a person has shared a photo.
+#[test]
+fn a_restored_pc_judges_visitors_by_the_branch_that_it_follows() {
+    let mut history = History::of(10_467_750_406, STEPS);
+    history.keep(&[24, 32]);
+    history.play().unwrap_or_else(|failed| panic!("{failed}"));
+}
+
 /// The PC's last work waits for a person after the restore, because each device has reported the other.
 #[test]
 fn what_the_family_took_away_stays_away_when_a_theft_is_disputed() {

@@ -81,6 +81,12 @@ impl SharingFamily {
         let node = spare.serve_unfound([]);
         let at_spare = spare.at_socket();
         let answer = at_spare.send("POST", "/api/v1/edits?share=yes", &edit.body());
+        let record = at_spare.get(&format!("/api/v1/photos/{}", edit.id)).json();
+        for link in &mut self.links {
+            if answer.status == 200 && link.consent.album == "Lake" {
+                link.consent.agree_on_spare_pc(&record);
+            }
+        }
         wait();
         node.kill();
         wait();

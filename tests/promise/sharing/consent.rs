@@ -15,6 +15,8 @@ pub(super) struct Consent {
     pub(super) album: &'static str,
     /// By the id of a file.
     photos: BTreeMap<String, Agreed>,
+    /// The records of the photos that a person has shared on a spare PC, each with whether it has reached the album here.
+    on_spare_pc: Vec<(Value, bool)>,
 }
 
 /// What may be sent with one file.
@@ -61,8 +63,11 @@ fn is_version(id: &str, record: &Value) -> bool {
 impl Consent {
     /// Agrees to these photos as they are now.
     pub(super) fn to(album: &'static str, members: &Members) -> Self {
-        let photos = BTreeMap::new();
-        let mut consent = Self { album, photos };
+        let mut consent = Self {
+            album,
+            photos: BTreeMap::new(),
+            on_spare_pc: Vec::new(),
+        };
         members.values().for_each(|record| consent.agree(record));
         consent
     }
@@ -80,6 +85,18 @@ impl Consent {
     pub(super) fn agree_if_new(&mut self, record: &Value) {
         if self.of_photo(record).next().is_none() {
             self.agree(record);
+        }
+    }
+
+    /// Agrees to a photo on another branch. That counts only after [`Self::follow_spare_pc`].
+    pub(super) fn agree_on_spare_pc(&mut self, record: &Value) {
+        self.on_spare_pc.push((record.clone(), false));
+    }
+
+    /// A restore follows the branch with the most epochs, which is that of a spare PC.
+    pub(super) fn follow_spare_pc(&mut self) {
+        for (record, _) in std::mem::take(&mut self.on_spare_pc) {
+            self.agree_if_new(&record);
         }
     }
 
@@ -145,6 +162,11 @@ impl Consent {
     /// Ends the consent to what the family has taken away. The files of a link in a cloud cannot be changed, so there
     /// a photo may go with its caption.
     fn follow(&mut self, members: &Members, waiting: &BTreeSet<String>, is_fixed: bool) {
+        self.on_spare_pc.retain_mut(|(shared, has_arrived)| {
+            let id = text(&shared["id"]);
+            let is_member = members.values().any(|record| is_version(&id, record));
+            !std::mem::replace(has_arrived, is_member) || is_member
+        });
         self.photos.retain(|id, agreed| {
             let Some(record) = members.values().find(|record| is_version(id, record)) else {
                 agreed.due = None;

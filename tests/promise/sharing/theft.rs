@@ -189,6 +189,9 @@ impl SharingFamily {
             }
         }
         self.look_without_unhiding();
+        for link in &mut self.links {
+            link.consent.follow_spare_pc();
+        }
         self.allow_less();
         self.accept_work_of_lost_pc();
     }
