@@ -27,7 +27,7 @@ pub(super) fn read(xml: &[u8]) -> Option<Movie> {
         };
         let movie: &mut Movie = clip.get_or_insert_default();
         for (name, field) in attributes {
-            if let Ok(Some(attribute)) = element.try_get_attribute(*name) {
+            if let Ok(Some(attribute)) = element.try_get_attribute(name) {
                 movie.take(*field, attribute.value.as_bytes(), UTF_8);
             }
         }

@@ -102,7 +102,7 @@ impl Movie {
             match (*kind, value) {
                 (UTF16, _) => self.take(field, value, UTF_16BE),
                 (SIGNED | UNSIGNED, [.., number]) => {
-                    self.take(field, number.to_string().as_bytes(), UTF_8)
+                    self.take(field, number.to_string().as_bytes(), UTF_8);
                 }
                 (FLOAT, &[a, b, c, d]) => {
                     let number = f32::from_be_bytes([a, b, c, d]);
