@@ -17,3 +17,6 @@ mod sony_clip;
 pub mod tiff;
 pub(crate) mod tiff_directories;
 mod video_texts;
+
+/// What precedes the EXIF block in a JPEG. Some programs write it in other containers too.
+pub(crate) const EXIF_PREFIX: &[u8] = b"Exif\0\0";

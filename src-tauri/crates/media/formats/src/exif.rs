@@ -17,7 +17,7 @@ use kinfolio_messages::Message;
 
 use crate::containers::photoshop::{self, Document};
 use crate::containers::tiff_directories::{Directory, Tiff};
-use crate::containers::{chunks, isobmff, old_raw, png_profiles, tiff};
+use crate::containers::{EXIF_PREFIX, chunks, isobmff, old_raw, png_profiles, tiff};
 use crate::details::Account;
 use crate::messages;
 use crate::position::{measured, sexagesimal};
@@ -76,7 +76,7 @@ struct Part {
 /// The EXIF block of a WebP file that has the same prefix as in a JPEG.
 fn webp_prefixed(bytes: &[u8]) -> Option<&[u8]> {
     let (_, block) = chunks::webp(bytes).find(|(name, _)| name == b"EXIF")?;
-    block.strip_prefix(b"Exif\0\0")
+    block.strip_prefix(EXIF_PREFIX)
 }
 
 #[derive(Default)]

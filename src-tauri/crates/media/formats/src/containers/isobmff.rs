@@ -73,7 +73,7 @@ pub(crate) fn jpeg2000_exif(bytes: &[u8]) -> Option<&[u8]> {
     let ids = boxes(bytes).filter(|(name, _)| name == b"uuid");
     let mut blocks = ids.filter_map(|(_, body)| IDS.iter().find_map(|id| body.strip_prefix(*id)));
     let block = blocks.next()?;
-    Some(block.strip_prefix(b"Exif\0\0").unwrap_or(block))
+    Some(block.strip_prefix(super::EXIF_PREFIX).unwrap_or(block))
 }
 
 /// The content of the first child box with this name, without its first `skip` bytes.

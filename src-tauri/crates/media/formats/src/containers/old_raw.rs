@@ -4,7 +4,7 @@
 use exif::experimental::Writer;
 use exif::{Field, In, Tag, Value};
 
-use super::jpeg;
+use super::{EXIF_PREFIX, jpeg};
 
 /// Canon's file is a tree of heaps with a directory each.
 const MAX_DEPTH: usize = 4;
@@ -85,7 +85,7 @@ fn sigma(bytes: &[u8]) -> Option<OldRaw> {
     let mut segments = start
         .into_iter()
         .flat_map(|at| jpeg::segments(&bytes[at..]));
-    let exif = segments.find_map(|(_, body)| body.strip_prefix(b"Exif\0\0"));
+    let exif = segments.find_map(|(_, body)| body.strip_prefix(EXIF_PREFIX));
     let exif = exif.map(<[u8]>::to_vec).or_else(|| {
         let orientation = orientation(u32_at(bytes, 36)?);
         written(vec![(Tag::Orientation, orientation)])

@@ -5,9 +5,7 @@
 
 use kinfolio_common::limits::SIDECAR_BYTES_MAX;
 
-use super::chunks;
-
-const EXIF_PREFIX: &[u8] = b"Exif\0\0";
+use super::{EXIF_PREFIX, chunks};
 
 /// The EXIF block of a raw profile, without the prefix that it has in a JPEG.
 pub(crate) fn exif(bytes: &[u8]) -> Option<Vec<u8>> {

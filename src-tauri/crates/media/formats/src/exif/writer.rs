@@ -77,7 +77,15 @@ pub fn with_exif(
         .map(|()| tiff.into_inner());
     let segment = written.and_then(|tiff| {
         let length = u16::try_from(tiff.len() + 8).ok()?.to_be_bytes();
-        Some([&[0xFF, 0xE1], &length[..], b"Exif\0\0", &tiff].concat())
+        Some(
+            [
+                &[0xFF, 0xE1],
+                &length[..],
+                crate::containers::EXIF_PREFIX,
+                &tiff,
+            ]
+            .concat(),
+        )
     });
     let (start, rest) = jpeg.split_at(jpeg.len().min(2));
     [start, &segment.unwrap_or_default(), rest].concat()

@@ -7,12 +7,10 @@ use exif::Tag;
 use memchr::memmem::find;
 
 use super::Movie;
+use crate::containers::EXIF_PREFIX;
 use crate::containers::isobmff::{boxes, child};
 use crate::containers::tiff_directories::Tiff;
 use crate::containers::video_texts::Field;
-
-/// What precedes the EXIF block in a JPEG.
-const EXIF_START: &[u8] = b"Exif\0\0";
 
 /// Nikon's make and model are among its first tags.
 const NIKON_TAGS_MAX: usize = 8;
@@ -42,7 +40,7 @@ impl Movie {
     }
 
     fn take_exif(&mut self, body: &[u8]) {
-        let block = find(body, EXIF_START).map(|at| &body[at + EXIF_START.len()..]);
+        let block = find(body, EXIF_PREFIX).map(|at| &body[at + EXIF_PREFIX.len()..]);
         if let Some(first) = block.and_then(|block| Tiff::of_exif(block).first()) {
             let text = |tag: Tag| first.bytes(tag.number()).unwrap_or_default();
             self.take_both(text(Tag::Make), text(Tag::Model));

@@ -272,7 +272,11 @@ fn cameras_are_read_from_their_makers_boxes() {
         b"NCTG",
         b"\0\0\0\x01\0\x02\0\x06NIKON\0\0\0\0\x02\0\x02\0\x04Z 6\0",
     );
+    // The start of a JPEG, and a TIFF directory with a short make and model.
+    let picture = b"\xff\xd8\xff\xe1\0\x2eExif\0\0II*\0\x08\0\0\0\x02\0\
+        \x0f\x01\x02\0\x04\0\0\0Cam\0\x10\x01\x02\0\x04\0\0\0One\0\0\0\0\0";
     for (part, expect) in [
+        (boxed(b"PANA", picture), "Cam One"),
         (samsung, "samsung SM-S911B"),
         (boxed(b"NCDT", &nikon), "NIKON Z 6"),
         (boxed(b"CNMN", b"Canon EOS 80D\0"), " Canon EOS 80D"),

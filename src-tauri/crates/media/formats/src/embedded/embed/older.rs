@@ -8,7 +8,7 @@ use img_parts::webp::{self, WebP};
 
 use super::container::{Container, jpeg_segment, lists_pictures};
 use crate::containers::photoshop::{IPTC_RESOURCE, resources};
-use crate::containers::{chunks, jpeg};
+use crate::containers::{EXIF_PREFIX, chunks, jpeg};
 use crate::embedded;
 use crate::exif::update::{Corrections, EMPTY, corrected};
 use crate::iptc;
@@ -16,7 +16,6 @@ use crate::sniff::{Format, sniff};
 use crate::xmp::writer::CurrentDetails;
 use crate::xmp::writer::is_same_place;
 
-const EXIF_PREFIX: &[u8] = b"Exif\0\0";
 const PHOTOSHOP_PREFIX: &[u8] = b"Photoshop 3.0\0";
 /// The Photoshop resource with a hash of the IPTC data.
 const DIGEST_RESOURCE: u16 = 0x0425;
