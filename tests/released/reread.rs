@@ -74,6 +74,7 @@ fn a_photo_from_a_messenger_gets_its_date_at_the_update() {
     let photos = dated["photos"].as_array().unwrap().iter();
     let names: Value = photos.map(|photo| photo["name"].clone()).collect();
     assert_eq!(names, json!([MESSAGE, CORRECTED]));
+    assert_eq!(times_reread(&pc, MESSAGE), 1);
 }
 
 /// The title, caption, tags and stars of the photos of `unread_details_0_4`.

@@ -13,7 +13,6 @@ mod checkpoints;
 mod first_edit;
 mod held_changes;
 mod in_place;
-mod name_dates;
 mod old_files;
 mod published_lists;
 mod purges;
@@ -53,7 +52,8 @@ const MIGRATIONS: &[Step] = &[
     Step::Ledger(|core| first_edit::write(core).boxed()),
     Step::Ledger(|core| reports::record(core).boxed()),
     Step::Ledger(|core| held_changes::record(core).boxed()),
-    Step::Background(|core| name_dates::record(core).boxed()),
+    // This position is free of work: `ingest/reread.rs` gives photos the dates in their names.
+    Step::Files(|_| Ok(())),
     Step::Search(|searcher| published_lists::record(searcher).boxed()),
 ];
 
@@ -61,17 +61,12 @@ const MIGRATIONS: &[Step] = &[
 enum Step {
     /// Changes files in the library's folder before anything else reads them. If it fails, the library does not open.
     Files(fn(&Layout) -> Result<()>),
-    /// Writes edits, if possible before the features start. It waits while this device may not write, for example after
-    /// a restore. The library opens meanwhile, and the later steps do not wait for it.
-    Ledger(WriteEdits),
+    /// Writes edits, if possible before the features start. It returns false while this device may not write, for
+    /// example after a restore, and is called again. The library opens meanwhile, and the later steps do not wait.
+    Ledger(for<'a> fn(&'a Core) -> BoxFuture<'a, Result<bool>>),
     /// As [`Step::Ledger`], for work that needs searches. It runs before any folder is scanned.
     Search(for<'a> fn(&'a Searcher) -> BoxFuture<'a, Result<bool>>),
-    /// As [`Step::Ledger`], for work that is too slow or needs other devices, so that no start waits for it.
-    Background(WriteEdits),
 }
-
-/// Returns false if it has to be called again later.
-type WriteEdits = for<'a> fn(&'a Core) -> BoxFuture<'a, Result<bool>>;
 
 /// The content of `migrations.json`.
 #[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -167,28 +162,22 @@ impl Migrating {
     /// Runs the steps that can write to the ledger now.
     pub(crate) async fn write_now(&mut self, core: &Core) {
         // The library opens also on a full disk. The worker tries again, and logs why it fails.
-        let _ = self.write_edits(core, None, false).await;
+        let _ = self.write_edits(core, None).await;
     }
 
     /// The same, and leaves the other steps to the worker.
     pub(crate) async fn continue_in(mut self, searcher: &Searcher) {
-        let _ = self.write_edits(searcher, Some(searcher), false).await;
+        let _ = self.write_edits(searcher, Some(searcher)).await;
         if !self.0.unfinished.is_empty() {
             worker::start(searcher, self);
         }
     }
 
-    async fn write_edits(
-        &mut self,
-        core: &Core,
-        searcher: Option<&Searcher>,
-        is_in_background: bool,
-    ) -> Result<()> {
+    async fn write_edits(&mut self, core: &Core, searcher: Option<&Searcher>) -> Result<()> {
         for (position, step) in self.0.steps() {
             let written = match (step, searcher) {
                 (Step::Ledger(write), _) => write(core),
                 (Step::Search(write), Some(searcher)) => write(searcher),
-                (Step::Background(write), _) if is_in_background => write(core),
                 _ => continue,
             };
             if written.await? {
@@ -205,11 +194,11 @@ impl Worker<Searcher> for Migrating {
     const ERRORS: Errors<Searcher> =
         Errors::Log("the migration of the library is not finished yet");
     const TRIGGERS: &'static [Trigger] = &[Trigger::Household];
-    /// A short command has ended by then, and the other devices have had time to connect.
+    /// A short command has ended by then.
     const DELAY: Duration = Duration::from_secs(5);
 
     async fn round(&mut self, searcher: &Searcher) -> Result<Next> {
-        self.write_edits(searcher, Some(searcher), true).await?;
+        self.write_edits(searcher, Some(searcher)).await?;
         Ok(if self.0.unfinished.is_empty() {
             Next::Done
         } else {

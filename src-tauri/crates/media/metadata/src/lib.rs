@@ -28,9 +28,6 @@ pub use wall_time::{ParseMonthError, ParseTimeError, Precision, WallTime, YearMo
 /// they give better values for existing photos, and increase the catalogue's format with it.
 pub const READING_REVISION: u32 = 4;
 
-/// The revision of a photo that was read with revision 2, and was dated by its name afterwards.
-pub const NAME_DATE_REVISION: u32 = 3;
-
 /// Names of the JSON about an album in a Takeout, without `.json`, in the languages of Google Photos.
 pub const ALBUM_JSONS: [&str; 16] = [
     "metadata",

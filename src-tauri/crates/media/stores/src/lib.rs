@@ -23,6 +23,4 @@ pub use original_store::{
     FileInPlace, FileState, OriginalError, OriginalRange, OriginalStore, Stored,
 };
 pub use preview_store::{PREVIEW_REVISION, PreviewError, PreviewSize, PreviewStore, Renewed};
-pub use reread::{
-    Reading, Recorded, dated_by_name, read_again, read_contents, read_own_values, read_unrecorded,
-};
+pub use reread::{Reading, Recorded, read_again, read_contents, read_own_values, read_unrecorded};

@@ -132,24 +132,6 @@ fn only_later_gains(now: Metadata, known: &Metadata) -> Metadata {
     }
 }
 
-/// The record of an undated photo with a date, if its name has the same day as its file's time. No file is read.
-pub fn dated_by_name(name: &str, known: &Metadata) -> Option<Metadata> {
-    let at = known.taken.at;
-    let offset = jiff::tz::Offset::from_seconds(60 * i32::from(at.offset_minutes.unwrap_or(0)));
-    let file = FileDates {
-        name,
-        modified: time(instant_ms(at)),
-        zone: &TimeZone::fixed(offset.ok()?),
-    };
-    let now = DateSources::default().best(&file, None);
-    let is_dated =
-        known.taken.source == TakenSource::FileTime && now.source == TakenSource::FileName;
-    (is_dated && now.at.wall_ms == at.wall_ms).then(|| Metadata {
-        taken: Taken { at, ..now },
-        ..known.clone()
-    })
-}
-
 /// The contents of an original with its packed `sidecar`. `None` if it is missing or damaged.
 pub fn read_contents(
     originals: &OriginalStore,

@@ -251,11 +251,6 @@ impl Snapshot {
         Ok(outdated.get(&id.0)?.is_some())
     }
 
-    /// The revision of the rules by which the photo's file was last read. An undo does not lower it.
-    pub fn reading_revision(&self, id: &FileHash) -> Result<Option<u32>, CatalogError> {
-        Ok(self.row(id)?.map(|row| row.revision))
-    }
-
     /// Photos whose last change is above a height (`None`: all photos), each once and ordered by height. Also returns
     /// the height up to which the list is complete: it ends at the first full height with `limit` photos or more.
     /// Call it again from there until the snapshot's own height is reached.

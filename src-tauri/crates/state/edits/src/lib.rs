@@ -37,9 +37,9 @@ mod writer;
 pub use kinfolio_chain::{DeviceId, Edit, EditId, Height};
 pub use kinfolio_metadata::{
     Adjustments, AdjustmentsError, Area, Colours, Contents, Crop, Drawing, EmbeddedVideo, Exposure,
-    FaceMark, FileValues, Frame, Framing, Grouping, Kind, Metadata, NAME_DATE_REVISION,
-    PeopleInPhoto, Picture, PictureEdit, PictureHash, Position, Precision, READING_REVISION,
-    Reframing, Taken, TakenSource, Tone, Variant, Verdict, WallTime, YearMonth,
+    FaceMark, FileValues, Frame, Framing, Grouping, Kind, Metadata, PeopleInPhoto, Picture,
+    PictureEdit, PictureHash, Position, Precision, READING_REVISION, Reframing, Taken, TakenSource,
+    Tone, Variant, Verdict, WallTime, YearMonth,
 };
 
 pub use field::{FieldError, FieldType};
