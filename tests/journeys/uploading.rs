@@ -78,6 +78,8 @@ fn a_phone_sends_its_photos_although_it_loses_its_connection() -> Result<(), Fai
     look_at_all_sizes(&dark, "phone-dark")?;
 
     until_said(window, "phone-card", "Last sent photos")?;
+    // The cards move up when the laptop has its copies, so a click before that can miss.
+    until_said(window, "household-state", "All photos are safe")?;
     session.picture("phone-settings")?;
     click(window, "phone-menu")?;
     click(window, "phones-revoke")?;
