@@ -55,9 +55,8 @@ fn the_list_has_what_a_caller_can_read_and_nothing_that_is_refused() {
         for request in all.iter().filter(|request| !request.ends_with("/events")) {
             let (method, route) = request.split_once(' ').unwrap();
             if !own.contains(request) {
-                // A route for this machine reads its body before it refuses.
                 let status = client.send(method, &path_of(route), &json!({})).status;
-                if ![400, 403, 422].contains(&status) {
+                if status != 403 {
                     wrong.push(format!("{name}: {request} is not listed: {status}"));
                 }
             } else if method == "GET"

@@ -9,7 +9,8 @@ pub mod throttle;
 
 use std::sync::Arc;
 
-use axum::extract::{MatchedPath, Request, State};
+use axum::extract::{Request, State};
+use axum::http::request::Parts;
 use axum::http::{HeaderMap, Method, StatusCode, header};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
@@ -20,6 +21,7 @@ use kinfolio_library::access::{self, AccessError, Grant, Scope, sessions, tokens
 use kinfolio_library::phones::{Sender, are_allowed};
 
 use client::{Client, TrustedProxy};
+use policy::{Elsewhere, Route};
 use throttle::Throttle;
 
 /// Checks the credentials of the requests to one router. All its protocols share it, so that wrong tokens count
@@ -27,15 +29,17 @@ use throttle::Throttle;
 pub struct Guard {
     library: Library,
     access: Access,
+    routes: &'static [Route],
     throttle: Throttle,
 }
 
 impl Guard {
-    /// A guard that knows the tokens and sessions of `library`.
-    pub fn new(library: &Library, access: Access) -> Arc<Self> {
+    /// A guard that knows the tokens and sessions of `library`, and who may use the API's `routes`.
+    pub fn new(library: &Library, access: Access, routes: &'static [Route]) -> Arc<Self> {
         Arc::new(Self {
             library: library.without_hidden(),
             access,
+            routes,
             throttle: Throttle::default(),
         })
     }
@@ -150,15 +154,11 @@ impl Caller {
         }
     }
 
-    /// Accepts only local requests; for others, returns an error with `detail`.
-    pub fn expect_local(&self, detail: &str) -> Result<(), Problem> {
+    /// Accepts only local requests.
+    pub fn expect_local(&self, Elsewhere { code, detail }: Elsewhere) -> Result<(), Problem> {
         match self {
             Self::Local => Ok(()),
-            _ => Err(Problem::new(
-                StatusCode::FORBIDDEN,
-                "not_this_machine",
-                detail,
-            )),
+            _ => Err(Problem::new(StatusCode::FORBIDDEN, code, detail)),
         }
     }
 
@@ -188,10 +188,7 @@ pub async fn check(State(guard): State<Arc<Guard>>, request: Request, next: Next
         Access::Network { trusted_proxies } => {
             let client = Client::of(request.extensions.get(), &request.headers, trusted_proxies);
             tracing::Span::current().record("client.ip", tracing::field::display(client.address));
-            let route = request.extensions.get().map(MatchedPath::as_str);
-            let needed = policy::needed(&request.method, route, request.uri.path());
-            let caller =
-                check_network(&guard, &client, (&request.method, &request.headers), needed).await;
+            let caller = check_network(&guard, &client, &request).await;
             (client, caller)
         }
     };
@@ -220,16 +217,13 @@ fn check_local(headers: &HeaderMap) -> Result<(), Problem> {
     }
 }
 
-async fn check_network(
-    guard: &Guard,
-    client: &Client,
-    (method, headers): (&Method, &HeaderMap),
-    needed: Option<Scope>,
-) -> Result<Caller, Problem> {
-    expect_own_origin(client, method, headers)?;
-    let Some(needed) = needed else {
+async fn check_network(guard: &Guard, client: &Client, request: &Parts) -> Result<Caller, Problem> {
+    let headers = &request.headers;
+    expect_own_origin(client, &request.method, headers)?;
+    let audience = policy::audience(guard.routes, request);
+    if audience.scope().is_none() {
         return Ok(Caller::Stranger);
-    };
+    }
     let (caller, grant) = if let Some(token) = bearer(headers) {
         let grant = guard.check_token(client, token).await?;
         (Caller::Token(token.into(), grant), grant)
@@ -238,12 +232,9 @@ async fn check_network(
         client.expect_secure()?;
         (Caller::Session(session.into(), grant), grant)
     } else {
-        return Err(Problem::unauthorized(
-            "this needs a token: send `Authorization: Bearer TOKEN` with the token in the library's file api-token, \
-            or sign in",
-        ));
+        return Err(policy::no_credentials());
     };
-    expect_scope(grant, needed)?;
+    audience.admit(&caller)?;
     if caller.is_phone() {
         Sender::of(&guard.library, grant)?;
     }

@@ -12,33 +12,22 @@ use kinfolio_library::Library;
 use kinfolio_library::access::{self, AccessError, Scope};
 
 use crate::client::Client;
+use crate::policy::Route;
 use crate::{bearer, cookie, policy};
 
 /// Marks the request of a family member's phone at this port, with its token.
 #[derive(Clone)]
 pub struct FamilyToken(pub String);
 
-fn is_for_every_phone(path: &str) -> bool {
-    let paths = [
-        "/phone",
-        "/kinfolio-ca.crt",
-        "/api/v1/phone",
-        "/api/v1/uploads",
-        "/tv",
-        "/api/v1/tv",
-        // Browsers fetch these for the home screen without cookies.
-        "/manifest.json",
-        "/kinfolio.svg",
-        "/icon.png",
-    ];
-    let starts = [
-        "/assets/phone-",
-        "/api/v1/phone/",
-        "/api/v1/uploads/",
-        "/assets/tv-",
-        "/api/v1/tv/",
-    ];
-    paths.contains(&path) || starts.iter().any(|start| path.starts_with(start))
+/// Whether a path is a file of the page for uploads or of that for TVs.
+fn is_page_of_every_phone(path: &str) -> bool {
+    let pages = ["/phone", "/tv"];
+    // Browsers fetch these for the home screen without cookies.
+    let icons = ["/manifest.json", "/kinfolio.svg", "/icon.png"];
+    let assets = ["/assets/phone-", "/assets/tv-"];
+    pages.contains(&path)
+        || icons.contains(&path)
+        || assets.iter().any(|start| path.starts_with(start))
 }
 
 fn is_of_family(library: &Library, token: &str) -> Result<bool, Problem> {
@@ -50,7 +39,7 @@ fn is_of_family(library: &Library, token: &str) -> Result<bool, Problem> {
 
 /// Passes a request on to the guard, which checks origin, TLS and scope as on any port.
 pub async fn only_for_phones(
-    State(library): State<Library>,
+    State((library, routes)): State<(Library, &'static [Route])>,
     mut request: Request,
     next: Next,
 ) -> Result<Response, Problem> {
@@ -72,11 +61,14 @@ pub async fn only_for_phones(
         request.extensions_mut().insert(FamilyToken(token));
         return Ok(next.run(request).await);
     }
-    let is_secure = Client::of(request.extensions().get(), request.headers(), &[])
+    let (request, body) = request.into_parts();
+    if is_page_of_every_phone(&path) || policy::audience(routes, &request).has_every_phone() {
+        return Ok(next.run(Request::from_parts(request, body)).await);
+    }
+    let is_secure = Client::of(request.extensions.get(), &request.headers, &[])
         .expect_secure()
         .is_ok();
     match path.as_str() {
-        path if is_for_every_phone(path) => Ok(next.run(request).await),
         // A phone needs TLS, so this is a TV, whose remote control should not have to type more.
         "/" if !is_secure => Ok(Redirect::temporary("/tv").into_response()),
         "/" => Ok(Redirect::temporary("/phone").into_response()),

@@ -1,115 +1,130 @@
-//! Which scope each route needs. The guard, the API's description and the list for the pages all ask here.
+//! Who may send a request. Each route of the API names its [`Audience`] where it is declared. The guard, the port for
+//! phones, the API's description and the list for the pages all go by that.
 
-use axum::http::Method;
+use axum::extract::MatchedPath;
+use axum::http::request::Parts;
+use axum::http::{Method, StatusCode};
+use kinfolio_api_types::Problem;
 use kinfolio_library::access::Scope;
 
-use crate::Caller;
+use crate::{Caller, expect_scope};
 
-const PREFIX: &str = "/api/v1/";
-
-/// Routes that only an admin may even read, by their beginning.
-const ADMIN_ONLY: [&str; 15] = [
-    "damaged-files",
-    "household/theft",
-    "checks",
-    "backup/disks",
-    "backup/folder",
-    "backup/paused-access",
-    "phones",
-    "in-place",
-    "watched",
-    "cards",
-    "tokens",
-    "webhooks",
-    "invitations",
-    "exports",
-    "household/recovery-key",
-];
-
-/// The scope of requests that do more than `GET`. A route that is not listed needs an admin.
-const WRITES: [(Scope, &[&str]); 3] = [
-    (
-        // These change nothing that people recorded.
-        Scope::Read,
-        &[
-            "names",
-            "downloads",
-            "photo-list",
-            "upload-counts",
-            "purge/preview",
-            "photos/{id}/video",
-            "session/codes",
-            "certificate-check",
-        ],
-    ),
-    (Scope::Add, &["files", "upload-plan", "upload-details"]),
-    (
-        Scope::Edit,
-        &[
-            "photos/{id}",
-            "photos/{id}/versions",
-            "edits",
-            "archives",
-            "shift",
-            "rotate",
-            "undo",
-            "redo",
-            "hidden/unlock",
-            "hidden/lock",
-            "alike/keep",
-            "tidy",
-            "deleted-files",
-            "tags",
-            "tags/{name}",
-            "albums",
-            "albums/{name}",
-            "albums/{name}/settings",
-            "albums/{name}/reorder",
-            "links",
-            "links/{id}",
-            "cloud-links",
-            "cloud-links/estimate",
-            "tv-shows",
-            "tv-shows/{id}",
-            "people",
-            "people/{name}",
-            "people/{name}/birthday",
-            "face-decisions",
-            "fields",
-            "fields/{name}",
-            "own-places",
-            "own-places/{name}",
-            "searches",
-            "searches/{name}",
-            "ledger/entries",
-        ],
-    ),
-];
-
-/// Whether a request is only for the machine that holds the library. Its handler says why.
-fn is_local_only(method: &Method, route: &str) -> bool {
-    let starts = |starts: &[&str]| starts.iter().any(|start| route.starts_with(start));
-    starts(&[
-        "cards",
-        "checks",
-        "file-list",
-        "exports",
-        "household/recovery-key",
-        "in-place/{id}/choose",
-        "in-place/{id}/get-back",
-        "damaged-files/get-back",
-    ]) || starts(&["watched", "import"]) && method != Method::GET
+/// Who may use a route.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Audience {
+    /// Callers without credentials. The handler checks a password or a link, or has nothing to hide.
+    Anyone,
+    /// The same, and also at the port for phones. For example, a TV asks for its code there.
+    AnyoneAtHome,
+    /// Callers with this scope, or with one that includes it.
+    Scope(Scope),
+    /// Callers with the scope `edit`, except phones.
+    EditorsWithoutPhones,
+    /// The window and the commands of the machine that holds the library.
+    ThisMachine(Elsewhere),
 }
 
-/// Whether a caller may send a request to the route with this pattern.
-pub fn allows(caller: &Caller, method: &Method, route: &str) -> bool {
-    let short = route.strip_prefix(PREFIX).unwrap_or(route);
-    let scope = caller.grant().map(|grant| grant.scope);
-    let has_scope = needed(method, Some(route), route)
-        .is_none_or(|needed| scope.is_some_and(|own| own.allows(needed)));
-    let is_for_others = is_local_only(method, short) && !caller.is_local()
-        || short.starts_with("hidden/") && caller.is_phone();
-    has_scope && !is_for_others
+/// What a caller on the network is told about something that works only on the library's machine.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Elsewhere {
+    /// The problem's code.
+    pub code: &'static str,
+    /// The reason, and what to do instead.
+    pub detail: &'static str,
+}
+
+impl Elsewhere {
+    /// With the usual code.
+    pub const fn new(detail: &'static str) -> Self {
+        let code = "not_this_machine";
+        Self { code, detail }
+    }
+}
+
+impl Audience {
+    /// The lowest scope that its callers have; `None` if they need no credentials.
+    pub fn scope(self) -> Option<Scope> {
+        match self {
+            Self::Anyone | Self::AnyoneAtHome => None,
+            Self::Scope(scope) => Some(scope),
+            Self::EditorsWithoutPhones => Some(Scope::Edit),
+            Self::ThisMachine(_) => Some(Scope::Admin),
+        }
+    }
+
+    /// Refuses a caller that does not belong to it.
+    pub fn admit(self, caller: &Caller) -> Result<(), Problem> {
+        if let Some(needed) = self.scope() {
+            expect_scope(caller.grant().ok_or_else(no_credentials)?, needed)?;
+        }
+        match self {
+            Self::EditorsWithoutPhones if caller.is_phone() => Err(not_for_phones()),
+            Self::ThisMachine(elsewhere) => caller.expect_local(elsewhere),
+            _ => Ok(()),
+        }
+    }
+
+    /// Whether the port for phones offers its routes to phones that only send photos.
+    pub(crate) fn has_every_phone(self) -> bool {
+        matches!(self, Self::AnyoneAtHome | Self::Scope(Scope::Phone))
+    }
+}
+
+pub(crate) fn no_credentials() -> Problem {
+    Problem::unauthorized(
+        "this needs a token: send `Authorization: Bearer TOKEN` with the token in the library's file api-token, or \
+        sign in",
+    )
+}
+
+/// What a phone is told when it asks for hidden photos.
+pub fn not_for_phones() -> Problem {
+    let detail = "phones do not show hidden photos: open them on a PC";
+    Problem::new(StatusCode::FORBIDDEN, "not_for_phones", detail)
+}
+
+/// A route of the API.
+#[derive(Debug)]
+pub struct Route {
+    /// Its method. `GET` includes `HEAD`.
+    pub method: Method,
+    /// The pattern of its paths, such as `/api/v1/photos/{id}`.
+    pub path: &'static str,
+    /// Who may use it.
+    pub audience: Audience,
+}
+
+/// Who may send a request, which the router has matched already.
+pub(crate) fn audience(routes: &[Route], request: &Parts) -> Audience {
+    let pattern = request.extensions.get().map(MatchedPath::as_str);
+    let method = match &request.method {
+        &Method::HEAD => &Method::GET,
+        other => other,
+    };
+    let mut routes = routes.iter();
+    match routes.find(|route| Some(route.path) == pattern && route.method == method) {
+        Some(route) => route.audience,
+        None => outside_the_api(request.uri.path()),
+    }
+}
+
+/// The audience of a path that leads to no handler of the API.
+fn outside_the_api(path: &str) -> Audience {
+    // Also without a route: a 401 for a feature that Kinfolio lacks would sign the Immich app out.
+    if is_of_other_protocol(path) {
+        return Audience::Anyone;
+    }
+    let is_below = |start: &str| {
+        let rest = path.strip_prefix(start);
+        rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+    };
+    // These give the API's description, or say that it has no such route. Everything else is the UI.
+    let guarded = ["/api", "/docs", "/metrics", "/openapi.json"];
+    if guarded.into_iter().any(is_below) {
+        Audience::Scope(Scope::Metrics)
+    } else {
+        Audience::Anyone
+    }
 }
 
 /// Whether a path belongs to WebDAV or Immich's protocol. These carry tokens in ways of their own, and check them.
@@ -119,43 +134,6 @@ pub(crate) fn is_of_other_protocol(path: &str) -> bool {
     is_immich || path == "/dav" || path.starts_with("/dav/")
 }
 
-/// The lowest scope for a request; `None` if it needs no credentials. `route` is the pattern that `path` has matched.
-pub fn needed(method: &Method, route: Option<&str>, path: &str) -> Option<Scope> {
-    // Also without a route: a 401 for a feature that Kinfolio lacks would sign the Immich app out.
-    if is_of_other_protocol(route.unwrap_or(path)) {
-        return None;
-    }
-    let Some(route) = route.and_then(|route| route.strip_prefix(PREFIX)) else {
-        // Any credentials will do for these. Everything else is the UI and the probes.
-        let is_guarded = |start: &&str| {
-            let rest = path.strip_prefix(start);
-            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-        };
-        let guarded = ["/api", "/docs", "/metrics", "/openapi.json"];
-        return guarded.iter().any(is_guarded).then_some(Scope::Metrics);
-    };
-    let reads = matches!(*method, Method::GET | Method::HEAD);
-    Some(match route {
-        "session" if matches!(*method, Method::POST | Method::DELETE) => return None,
-        "uploads" if method == Method::OPTIONS => return None,
-        // These check a link themselves.
-        _ if route.starts_with("visits") => return None,
-        // These check the ticket of a TV themselves.
-        "tv" | "tv/photos/{id}" => return None,
-        "session" => Scope::Metrics,
-        "held-changes" | "tv-shows" => Scope::Edit,
-        "uploads" | "uploads/{id}" | "phone" | "phone/known" | "phone/uploads" | "phone/safety" => {
-            Scope::Phone
-        }
-        _ if ADMIN_ONLY.iter().any(|start| route.starts_with(start)) => Scope::Admin,
-        _ if reads => Scope::Read,
-        _ => {
-            let listed = WRITES.iter().find(|(_, routes)| routes.contains(&route));
-            listed.map_or(Scope::Admin, |(scope, _)| *scope)
-        }
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -163,7 +141,7 @@ mod tests {
     #[test]
     fn paths_without_a_route_are_public_except_under_the_api() {
         for path in ["/", "/assets/index.js", "/apiary"] {
-            assert_eq!(needed(&Method::GET, None, path), None, "{path}");
+            assert_eq!(outside_the_api(path), Audience::Anyone, "{path}");
         }
         for path in [
             "/api",
@@ -172,25 +150,8 @@ mod tests {
             "/metrics",
             "/openapi.json",
         ] {
-            assert_eq!(
-                needed(&Method::GET, None, path),
-                Some(Scope::Metrics),
-                "{path}"
-            );
-        }
-    }
-
-    #[test]
-    fn every_listed_route_exists() {
-        let description = include_str!("../../../../../ui/src/generated/openapi.json");
-        let description: serde_json::Value = serde_json::from_str(description).unwrap();
-        let paths = &description["paths"];
-        for route in WRITES
-            .iter()
-            .flat_map(|(_, routes)| *routes)
-            .chain(&ADMIN_ONLY)
-        {
-            assert!(paths.get(format!("{PREFIX}{route}")).is_some(), "{route}");
+            let scope = outside_the_api(path).scope();
+            assert_eq!(scope, Some(Scope::Metrics), "{path}");
         }
     }
 }

@@ -9,7 +9,7 @@ use std::fs;
 use axum::http::{Method, StatusCode};
 use kinfolio_api_types::access::ScopeBody;
 use kinfolio_api_types::{Problem, event};
-use kinfolio_http_access::policy;
+use kinfolio_http_access::policy::Route;
 use kinfolio_library::access::Scope;
 use serde_json::{Value, json};
 use utoipa::OpenApi;
@@ -39,8 +39,8 @@ fn the_committed_description_is_current() {
 #[test]
 fn each_handler_describes_the_route_that_leads_to_it() {
     let paths = &complete()["paths"];
-    for [method, path, handler] in routes::LISTED {
-        let operation = &paths[path][method.to_lowercase()];
+    for (Route { method, path, .. }, handler) in routes::ROUTES.iter().zip(routes::HANDLERS) {
+        let operation = &paths[path][method.as_str().to_lowercase()];
         assert_eq!(operation["operationId"], *handler, "{method} {path}");
     }
 }
@@ -78,23 +78,20 @@ fn complete() -> Value {
                 begins with `__Host-` over HTTPS.",
         },
     });
-    for (route, item) in all["paths"].as_object_mut().into_iter().flatten() {
-        for (method, operation) in item.as_object_mut().into_iter().flatten() {
-            if let Ok(method) = method.to_uppercase().parse() {
-                complete_operation(&method, route, operation);
-            }
-        }
+    for route in routes::ROUTES {
+        let operation = &mut all["paths"][route.path][route.method.as_str().to_lowercase()];
+        complete_operation(route, operation);
     }
     all
 }
 
-fn complete_operation(method: &Method, route: &str, operation: &mut Value) {
-    let needed = policy::needed(method, Some(route), route);
+fn complete_operation(route: &Route, operation: &mut Value) {
+    let needed = route.audience.scope();
     operation["security"] = match needed.map(ScopeBody::from) {
         Some(scope) => json!([{ "token": [scope] }, { "session": [scope] }]),
         None => json!([]),
     };
-    for status in failures(method, route, operation, needed) {
+    for status in failures(&route.method, route.path, operation, needed) {
         let response = &mut operation["responses"][status.as_str()];
         if response.is_null() {
             *response = json!({ "$ref": "#/components/responses/Problem" });
@@ -112,7 +109,7 @@ fn complete_operation(method: &Method, route: &str, operation: &mut Value) {
     if let Some(body) = operation.get_mut("requestBody") {
         declare_binary(body);
     }
-    examples::add(route, operation);
+    examples::add(route.path, operation);
 }
 
 /// The statuses with which an operation can fail.

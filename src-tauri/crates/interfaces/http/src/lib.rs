@@ -30,7 +30,7 @@ pub use kinfolio_http_access::client::TrustedProxy;
 /// The API and the web UI of `library`, with access control by `access`. Local requests see hidden photos if
 /// `library` does.
 pub fn router(library: &Library, access: Access) -> Router {
-    let guard = Guard::new(library, access);
+    let guard = Guard::new(library, access, routes::ROUTES);
     let app = App::new(library, guard.clone(), kinfolio_web_ui::cloud_page);
     let mut routes = app.router();
     if kinfolio_environment::IS_TEST_BUILD && app.is_for_commands() {

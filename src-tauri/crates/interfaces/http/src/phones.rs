@@ -9,6 +9,7 @@ use futures_util::future::BoxFuture;
 use kinfolio_environment::net::TcpListener;
 use kinfolio_http_access::Access;
 use kinfolio_http_access::phones::only_for_phones;
+use kinfolio_http_api::routes::ROUTES;
 use kinfolio_http_server::serve;
 use kinfolio_http_server::tls::{LocalName, Tls};
 use kinfolio_library::Library;
@@ -99,7 +100,7 @@ async fn listen(library: &Library, stop: &CancellationToken) -> Result<(), Messa
         },
     );
     let router = router.layer(middleware::from_fn_with_state(
-        library.clone(),
+        (library.clone(), ROUTES),
         only_for_phones,
     ));
     let publish = async {

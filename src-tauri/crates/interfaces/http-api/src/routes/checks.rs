@@ -5,16 +5,15 @@ use std::io::{self, BufWriter, Write};
 use std::path::Path;
 use std::sync::Arc;
 
+use axum::Json;
 use axum::body::Body;
 use axum::extract::State;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
-use axum::{Extension, Json};
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::check::{CheckBody, CheckJob, FileListBody, ListName, VERDICTS};
 use kinfolio_api_types::import::Rejected;
 use kinfolio_environment::threads;
-use kinfolio_http_access::Caller;
 use kinfolio_library::catalog::ImportId;
 use kinfolio_library::file_list::{Entry, FileList};
 use kinfolio_library::{Library, LibraryError, check, import};
@@ -23,9 +22,6 @@ use tokio_stream::wrappers::ReceiverStream;
 use super::imports::absolute;
 use crate::extract::{self, Named, Segment};
 
-const LOCAL_ONLY: &str =
-    "this works only on the machine that holds the library: use the app or `kinfolio` there";
-
 /// Starts to check whether files of this machine are safe in the library; imports nothing
 #[cfg_attr(feature = "openapi", utoipa::path(
     post, path = "/api/v1/checks", tag = "import",
@@ -33,10 +29,8 @@ const LOCAL_ONLY: &str =
 ))]
 pub(crate) async fn start_check(
     State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<CheckBody>,
 ) -> Result<Json<CheckJob>, Problem> {
-    caller.expect_local(LOCAL_ONLY)?;
     let paths = body
         .paths
         .iter()
@@ -56,10 +50,8 @@ pub(crate) async fn start_check(
 ))]
 pub(crate) async fn check_job(
     State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
     Segment(id): Segment<ImportId>,
 ) -> Result<Json<CheckJob>, Problem> {
-    caller.expect_local(LOCAL_ONLY)?;
     Ok(Json(check::get(library.ingest(), id)?.into()))
 }
 
@@ -71,10 +63,8 @@ pub(crate) async fn check_job(
 ))]
 pub(crate) async fn cancel_check(
     State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
     Segment(id): Segment<ImportId>,
 ) -> Result<Json<CheckJob>, Problem> {
-    caller.expect_local(LOCAL_ONLY)?;
     Ok(Json(check::cancel(library.ingest(), id).await?.into()))
 }
 
@@ -90,10 +80,8 @@ pub(crate) async fn cancel_check(
 ))]
 pub(crate) async fn file_list(
     State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<FileListBody>,
 ) -> Result<Response, Problem> {
-    caller.expect_local(LOCAL_ONLY)?;
     let mut wanted = Vec::new();
     for job in &body.jobs {
         for (name, list) in lists(&library, job)? {

@@ -2,17 +2,15 @@
 
 use std::path::Path;
 
+use axum::Json;
 use axum::extract::State;
 use axum::http::StatusCode;
-use axum::{Extension, Json};
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::damage::{DamageDismissed, DamagedFolders, GoodFilesWanted};
 use kinfolio_api_types::export::ExportJob;
-use kinfolio_http_access::Caller;
 use kinfolio_library::{Library, damage};
 
 use super::imports::absolute;
-use super::watched::ONLY_HERE;
 use crate::extract;
 
 /// Lists the folders with damaged files
@@ -45,10 +43,8 @@ pub(crate) async fn damaged_files(
 ))]
 pub(crate) async fn get_good_files_back(
     State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
     extract::Json(wanted): extract::Json<GoodFilesWanted>,
 ) -> Result<(StatusCode, Json<ExportJob>), Problem> {
-    caller.expect_local(ONLY_HERE)?;
     let job = damage::get_back(&library, Path::new(&wanted.folder), absolute(&wanted.to)?).await?;
     Ok((StatusCode::ACCEPTED, Json(ExportJob::from(&job))))
 }

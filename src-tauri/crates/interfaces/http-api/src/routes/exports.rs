@@ -14,6 +14,7 @@ use kinfolio_library::export::{
 use kinfolio_library::withheld::has_purged;
 use kinfolio_library::{Library, LibraryError};
 
+use super::audiences::EXPORTS_ELSEWHERE;
 use super::edits::selected;
 use super::imports::absolute;
 use crate::extract::{self, Segment};
@@ -28,11 +29,7 @@ use crate::extract::{self, Segment};
     tag = "export",
     responses((status = 200, body = Exports))
 ))]
-pub(crate) async fn exports(
-    State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
-) -> Result<Json<Exports>, Problem> {
-    local_only(&caller)?;
+pub(crate) async fn exports(State(library): State<Library>) -> Result<Json<Exports>, Problem> {
     let exports = export::list(library.exporter());
     let exports = exports.iter().map(ExportJob::from).collect();
     Ok(Json(Exports { exports }))
@@ -52,10 +49,8 @@ pub(crate) async fn exports(
 ))]
 pub(crate) async fn start_export(
     State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<ExportBody>,
 ) -> Result<(StatusCode, Json<ExportJob>), Problem> {
-    local_only(&caller)?;
     let template: Result<Template, _> = body.template.as_deref().unwrap_or(TEMPLATE).parse();
     let request = Request {
         photos: selected(body.ids, body.query, body.except, body.group)?,
@@ -83,10 +78,8 @@ pub(crate) async fn start_export(
 ))]
 pub(crate) async fn export_job(
     State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
     Segment(id): Segment<ExportId>,
 ) -> Result<Json<ExportJob>, Problem> {
-    local_only(&caller)?;
     Ok(Json(ExportJob::from(&export::get(library.exporter(), id)?)))
 }
 
@@ -100,10 +93,8 @@ pub(crate) async fn export_job(
 ))]
 pub(crate) async fn cancel_export(
     State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
     Segment(id): Segment<ExportId>,
 ) -> Result<Json<ExportJob>, Problem> {
-    local_only(&caller)?;
     let job = export::cancel(library.exporter(), id).await?;
     Ok(Json(ExportJob::from(&job)))
 }
@@ -145,7 +136,7 @@ pub(crate) async fn photo_list(
         },
     };
     if let Some(to) = body.to {
-        local_only(&caller)?;
+        caller.expect_local(EXPORTS_ELSEWHERE)?;
         export::write_photo_list(library.exporter(), request, &absolute(&to)?).await?;
         return Ok(StatusCode::NO_CONTENT.into_response());
     }
@@ -158,10 +149,4 @@ pub(crate) async fn photo_list(
         ),
     ];
     Ok((headers, Body::from_stream(list)).into_response())
-}
-
-pub(super) fn local_only(caller: &Caller) -> Result<(), Problem> {
-    let detail = "exports work only on the machine that holds the library: run `kinfolio export QUERY --to FOLDER` \
-        there, or download originals from /api/v1/photos/ID/original";
-    caller.expect_local(detail)
 }

@@ -6,6 +6,7 @@ use axum::{Extension, Json};
 use kinfolio_api_types::Problem;
 use kinfolio_http_access::Caller;
 use kinfolio_http_access::client::Client;
+use kinfolio_http_access::policy::not_for_phones;
 use serde::{Deserialize, Serialize};
 
 use super::session::check_password;
@@ -52,10 +53,7 @@ pub(crate) async fn unlock_hidden(
     match Lock::of(&app.library, &caller)? {
         Lock::Open => {}
         Lock::Password => expect_password(&app, &client, body.password.as_deref()).await?,
-        Lock::Phone => {
-            let detail = "phones do not show hidden photos: open them on a PC";
-            return Err(refusal("not_for_phones", detail));
-        }
+        Lock::Phone => return Err(not_for_phones()),
         Lock::NotAdmin => {
             let detail = "the household has no password, so only its PCs and the scope admin open hidden photos: \
                 set one with `kinfolio password set`";

@@ -55,7 +55,6 @@ pub(crate) async fn start(
     Query(share): Query<ShareParams>,
     extract::Json(body): extract::Json<ImportBody>,
 ) -> Result<(StatusCode, Json<ImportJob>), Problem> {
-    local_only(&app)?;
     if let Some(source) = body.immich.filter(|_| body.paths.is_empty()) {
         let tags = body
             .tags
@@ -105,7 +104,6 @@ pub(crate) async fn import_room(
     State(app): State<App>,
     extract::Json(body): extract::Json<CheckBody>,
 ) -> Result<Json<ImportRoom>, Problem> {
-    local_only(&app)?;
     let paths = body.paths.iter().map(|text| absolute(text));
     let (needed, free) =
         import::room(app.library.ingest(), paths.collect::<Result<_, _>>()?).await?;
@@ -156,7 +154,6 @@ pub(crate) async fn cancel(
     State(app): State<App>,
     Segment(id): Segment<ImportId>,
 ) -> Result<Json<ImportJob>, Problem> {
-    local_only(&app)?;
     Ok(Json(ImportJob::new(
         &import::cancel(app.library.ingest(), id).await?,
     )))
@@ -172,23 +169,10 @@ pub(crate) async fn cancel(
     responses((status = 200, body = Imports))
 ))]
 pub(crate) async fn give_up(State(app): State<App>) -> Result<Json<Imports>, Problem> {
-    local_only(&app)?;
     let given_up = import::give_up(app.library.ingest()).await?;
     Ok(Json(Imports {
         imports: given_up.iter().map(ImportJob::new).collect(),
     }))
-}
-
-fn local_only(app: &App) -> Result<(), Problem> {
-    if app.guard.is_local() {
-        return Ok(());
-    }
-    Err(Problem::new(
-        StatusCode::FORBIDDEN,
-        "local_only",
-        "imports by path work only on the machine that holds the library: send the files to POST /api/v1/files \
-            instead",
-    ))
 }
 
 /// Parses an absolute path, which does not depend on the node's working directory.

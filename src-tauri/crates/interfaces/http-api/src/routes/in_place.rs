@@ -1,17 +1,15 @@
 //! The folders whose photos are left in place, and the answers about those that are missing.
 
+use axum::Json;
 use axum::extract::State;
-use axum::{Extension, Json};
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::in_place::{
     FolderChoice, FolderChosen, FolderComing, FolderDestination, FolderGivenUp, FoldersInPlace,
 };
-use kinfolio_http_access::Caller;
 use kinfolio_library::catalog::FolderId;
 use kinfolio_library::{Library, in_place};
 
 use super::imports::absolute;
-use super::watched::ONLY_HERE;
 use crate::extract::{self, Named, Segment};
 
 /// Lists the folders whose photos are left in place
@@ -49,11 +47,9 @@ pub(crate) async fn folders_in_place(
 ))]
 pub(crate) async fn choose_folder(
     State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
     Segment(id): Segment<FolderId>,
     extract::Json(choice): extract::Json<FolderChoice>,
 ) -> Result<Json<FolderChosen>, Problem> {
-    caller.expect_local(ONLY_HERE)?;
     let chosen = in_place::choose(&library, id, absolute(&choice.path)?, choice.anyway);
     Ok(Json(chosen.await?.into()))
 }
@@ -75,11 +71,9 @@ pub(crate) async fn choose_folder(
 ))]
 pub(crate) async fn get_folder_back(
     State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
     Segment(id): Segment<FolderId>,
     extract::Json(place): extract::Json<FolderDestination>,
 ) -> Result<Json<FolderComing>, Problem> {
-    caller.expect_local(ONLY_HERE)?;
     let coming = in_place::get_back(&library, id, absolute(&place.path)?);
     Ok(Json(coming.await?.into()))
 }

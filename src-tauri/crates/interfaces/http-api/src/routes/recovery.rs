@@ -17,9 +17,6 @@ use super::household::qr;
 use crate::extract;
 
 /// The error for requests over the network.
-const ELSEWHERE: &str = "the recovery key is not available over the network: open Kinfolio on the machine itself, \
-    or run `kinfolio recovery-key` there";
-
 /// Returns the household's recovery key
 ///
 /// Available only in the app's window and on the library's socket `api.sock`, because the key and the bucket together
@@ -30,11 +27,7 @@ const ELSEWHERE: &str = "the recovery key is not available over the network: ope
     tag = "household",
     responses((status = 200, body = RecoveryKeyBody))
 ))]
-pub(crate) async fn show(
-    State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
-) -> Result<Json<RecoveryKeyBody>, Problem> {
-    caller.expect_local(ELSEWHERE)?;
+pub(crate) async fn show(State(library): State<Library>) -> Result<Json<RecoveryKeyBody>, Problem> {
     shown(&theft::recovery_key(library.core())?)
 }
 
@@ -57,10 +50,8 @@ fn shown(key: &RecoveryKey) -> Result<Json<RecoveryKeyBody>, Problem> {
 ))]
 pub(crate) async fn save(
     State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<RecoveryKeyFile>,
 ) -> Result<StatusCode, Problem> {
-    caller.expect_local(ELSEWHERE)?;
     let key = match body.next {
         Some(true) => theft::next_key(&library)?,
         Some(false) | None => theft::recovery_key(library.core())?,
@@ -80,9 +71,7 @@ pub(crate) async fn save(
 ))]
 pub(crate) async fn next_key(
     State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
 ) -> Result<Json<RecoveryKeyBody>, Problem> {
-    caller.expect_local(ELSEWHERE)?;
     shown(&theft::next_key(&library)?)
 }
 
@@ -98,10 +87,8 @@ pub(crate) async fn next_key(
 ))]
 pub(crate) async fn replace_key(
     State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<SavedKey>,
 ) -> Result<Json<HouseholdChanged>, Problem> {
-    caller.expect_local(ELSEWHERE)?;
     let unread = |error: KeyError| Problem::unprocessable("bad_key", error.to_string());
     let saved = body.recovery_key.parse().map_err(unread)?;
     Ok(Json(theft::replace_key(&library, &saved).await?.into()))
@@ -118,8 +105,10 @@ pub(crate) async fn theft_steps(
     State(library): State<Library>,
     Extension(caller): Extension<Caller>,
 ) -> Result<Json<TheftSteps>, Problem> {
-    let is_local = caller.expect_local(ELSEWHERE).is_ok();
-    Ok(Json(TheftSteps::new(theft::steps(&library)?, is_local)))
+    Ok(Json(TheftSteps::new(
+        theft::steps(&library)?,
+        caller.is_local(),
+    )))
 }
 
 /// Closes the list of steps after a theft

@@ -10,7 +10,7 @@ use kinfolio_api_types::Problem;
 use kinfolio_api_types::access::{NewSignInCode, SessionBody, SessionState, SignInCode};
 use kinfolio_api_types::moment;
 use kinfolio_http_access::client::Client;
-use kinfolio_http_access::{Caller, cookie, policy};
+use kinfolio_http_access::{Caller, cookie};
 use kinfolio_library::Library;
 use kinfolio_library::access::{self, AccessError, Grant, password, sessions};
 use tokio::time::Instant;
@@ -134,10 +134,10 @@ pub(crate) async fn session(
         scope: grant(&caller)?.scope.into(),
         signed_in: matches!(caller, Caller::Session(..)),
         has_password: password::version(library.access()).is_some(),
-        may: super::REQUESTS
+        may: super::ROUTES
             .iter()
-            .filter(|(method, route)| policy::allows(&caller, method, route))
-            .map(|(method, route)| format!("{method} {route}"))
+            .filter(|route| route.audience.admit(&caller).is_ok())
+            .map(|route| format!("{} {}", route.method, route.path))
             .collect(),
     }))
 }

@@ -9,6 +9,7 @@ use futures_util::TryStreamExt;
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::bodies;
 use kinfolio_http_access::Caller;
+use kinfolio_http_access::policy::Elsewhere;
 use kinfolio_library::Library;
 use kinfolio_library::streets::server::{self, Choice, MapServer};
 use kinfolio_library::streets::{self, StreetMap};
@@ -95,7 +96,8 @@ pub(crate) async fn add_street_map(
 ) -> Result<StatusCode, Problem> {
     match params.path {
         Some(path) => {
-            caller.expect_local("only the machine that holds the library can name a path: send the file as the body")?;
+            let detail = "only the machine that holds the library can name a path: send the file as the body";
+            caller.expect_local(Elsewhere::new(detail))?;
             streets::copy(&library, &name, &absolute(&path)?).await?;
         }
         None => {

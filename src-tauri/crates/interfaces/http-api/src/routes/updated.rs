@@ -1,15 +1,13 @@
 //! Folders that this device keeps up to date. Like exports, they are only for its own window and command line.
 
+use axum::Json;
 use axum::extract::State;
-use axum::{Extension, Json};
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::bodies;
 use kinfolio_api_types::updated::{NewUpdatedFolder, UpdatedFolders};
-use kinfolio_http_access::Caller;
 use kinfolio_library::Library;
 use kinfolio_library::export::updated::{self, BY_DATE, Folder};
 
-use super::exports::local_only;
 use super::imports::absolute;
 use super::watched::FolderParams;
 use crate::extract::{self, Query};
@@ -23,9 +21,7 @@ use crate::extract::{self, Query};
 ))]
 pub(crate) async fn updated_folders(
     State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
 ) -> Result<Json<UpdatedFolders>, Problem> {
-    local_only(&caller)?;
     Ok(Json(UpdatedFolders {
         folders: bodies(updated::list(library.exporter())?),
     }))
@@ -43,10 +39,8 @@ pub(crate) async fn updated_folders(
 ))]
 pub(crate) async fn keep_updated(
     State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<NewUpdatedFolder>,
 ) -> Result<Json<UpdatedFolders>, Problem> {
-    local_only(&caller)?;
     let folder = Folder {
         path: absolute(&body.path)?,
         template: body.template.unwrap_or_else(|| BY_DATE.to_owned()),
@@ -55,7 +49,7 @@ pub(crate) async fn keep_updated(
     if body.wait {
         Box::pin(updated::update(library.exporter())).await?;
     }
-    updated_folders(State(library), Extension(caller)).await
+    updated_folders(State(library)).await
 }
 
 /// Stops keeping a folder up to date; its files stay
@@ -68,10 +62,8 @@ pub(crate) async fn keep_updated(
 ))]
 pub(crate) async fn stop_updating(
     State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
     Query(params): Query<FolderParams>,
 ) -> Result<Json<UpdatedFolders>, Problem> {
-    local_only(&caller)?;
     updated::remove(library.exporter(), &absolute(&params.path)?).await?;
-    updated_folders(State(library), Extension(caller)).await
+    updated_folders(State(library)).await
 }

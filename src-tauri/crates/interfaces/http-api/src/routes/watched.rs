@@ -2,13 +2,12 @@
 
 use std::collections::HashSet;
 
+use axum::Json;
 use axum::extract::State;
-use axum::{Extension, Json};
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::watched::{
     Cards, DeletedFiles, DeletedFilesAnswer, NewWatched, WatchedFolders,
 };
-use kinfolio_http_access::Caller;
 use kinfolio_library::catalog::FileHash;
 use kinfolio_library::import::path_text;
 use kinfolio_library::watched::{self, Folder};
@@ -17,8 +16,6 @@ use serde::Deserialize;
 
 use super::imports::absolute;
 use crate::extract::{self, Query};
-
-pub(super) const ONLY_HERE: &str = "only the machine that holds the library can name its folders: use its window, or the command there";
 
 /// Lists the folders that this device watches
 #[cfg_attr(feature = "openapi", utoipa::path(
@@ -49,7 +46,6 @@ pub(crate) async fn watched_folders(
 ))]
 pub(crate) async fn watch(
     State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
     extract::Json(NewWatched {
         path,
         tags,
@@ -57,7 +53,6 @@ pub(crate) async fn watch(
         in_place,
     }): extract::Json<NewWatched>,
 ) -> Result<Json<WatchedFolders>, Problem> {
-    caller.expect_local(ONLY_HERE)?;
     watched::add(
         library.ingest(),
         Folder {
@@ -109,11 +104,7 @@ pub(crate) async fn unwatch(
     tag = "import",
     responses((status = 200, body = Cards))
 ))]
-pub(crate) async fn cards(
-    State(library): State<Library>,
-    Extension(caller): Extension<Caller>,
-) -> Result<Json<Cards>, Problem> {
-    caller.expect_local(ONLY_HERE)?;
+pub(crate) async fn cards(State(library): State<Library>) -> Result<Json<Cards>, Problem> {
     let folders = watched::list(library.ingest())?;
     let look = || {
         let cards = watched::cards().into_iter();
