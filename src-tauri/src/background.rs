@@ -9,10 +9,9 @@ pub mod preferences;
 use std::sync::Arc;
 use std::time::Duration;
 
-use kinfolio_api_types::ledger::LedgerStatus;
-use kinfolio_api_types::warnings;
 use kinfolio_api_types::words::Words;
-use kinfolio_library::{Event, Library, LibraryError, import, ledger, memories, query};
+use kinfolio_library::{Event, Library, LibraryError, import, memories, query};
+use kinfolio_status::warnings;
 use tauri::{AppHandle, Manager};
 use tauri_plugin_notification::NotificationExt;
 use tokio::sync::broadcast;
@@ -87,7 +86,7 @@ async fn look(
     words: &Words,
     notified: &mut Notified,
 ) -> Result<Content, LibraryError> {
-    let status = LedgerStatus::new(&ledger::status(&library.without_hidden()).await?);
+    let status = kinfolio_status::of(&library.without_hidden()).await?;
     let imports = import::list(library.ingest());
     let finished = notified.newly_finished(&imports);
     let mut due = Vec::new();

@@ -7,7 +7,7 @@ use axum::extract::State;
 use axum::routing::post;
 use axum::{Json, Router};
 use kinfolio_api_types::Problem;
-use kinfolio_library::doctor::{self, Finding};
+use kinfolio_doctor::{self as doctor, Finding};
 use kinfolio_library::location;
 use serde::Serialize;
 

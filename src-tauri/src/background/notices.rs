@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use kinfolio_api_types::warnings::Warning;
 use kinfolio_api_types::words::Words;
 use kinfolio_library::catalog::ImportId;
 use kinfolio_library::import::{Job, JobState};
 use kinfolio_library::memories::OnThisDay;
+use kinfolio_status::warnings::Warning;
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 

@@ -10,7 +10,7 @@ use super::project::{crates, root};
 
 /// The crates that each of our crates may use.
 #[rustfmt::skip]
-const DEPENDENCIES: [(&str, &str); 45] = [
+const DEPENDENCIES: [(&str, &str); 50] = [
     ("common", ""),
     ("power", ""),
     ("environment", "common power"),
@@ -35,27 +35,32 @@ const DEPENDENCIES: [(&str, &str); 45] = [
     ("backup-store", "common environment"),
     ("backup-branches", "backup-store catalog core environment messages node"),
     ("backup", "backup-branches backup-store catalog common core environment messages node stores"),
-    ("replication", "catalog common core environment formats messages node stores"),
+    ("replication", "backup catalog common core environment formats messages node stores"),
     ("ingest-pipeline", "common environment formats messages metadata pixels stores"),
-    ("ingest", "catalog common core environment formats ingest-pipeline messages node search stores"),
+    ("ingest", "backup catalog common core environment formats ingest-pipeline messages node search stores"),
     ("access", "catalog common core environment node"),
-    ("recognition", "catalog common core environment formats node pixels search stores vision"),
-    ("export", "catalog common core environment formats messages pixels stores vision"),
-    ("tidy", "catalog common core environment formats pixels places search stores"),
+    ("recognition", "catalog common core environment formats node pixels replication search stores vision"),
+    ("export", "catalog common core environment formats messages pixels replication stores vision"),
+    ("tidy", "catalog common core environment formats ingest pixels places recognition search stores"),
     ("sharing", "catalog core environment stores"),
-    ("library", "access backup catalog common core environment export formats ingest ingest-pipeline messages node pixels places recognition replication samples search sharing stores tidy vision"),
+    ("streets", "common core environment"),
+    ("videos", "catalog common core environment node pixels replication stores"),
+    ("phones", "access catalog common core formats ingest ingest-pipeline messages"),
+    ("library", "access backup catalog common core environment export formats ingest ingest-pipeline messages node phones pixels places recognition replication samples search sharing stores streets tidy videos vision"),
     ("immich", "common environment http-server library"),
     ("api-types", "common environment library"),
+    ("status", "api-types library"),
+    ("doctor", "catalog common core environment ingest library node pixels recognition samples stores vision"),
     ("http-access", "api-types http-server library monitoring"),
-    ("http-api", "api-types common environment http-access http-server immich library monitoring webhooks"),
+    ("http-api", "api-types common environment http-access http-server immich library monitoring status webhooks"),
     ("http-server", "common environment library monitoring"),
     ("monitoring", "environment library"),
     ("web-ui", "api-types"),
     ("webdav", "api-types common environment http-access library"),
     ("webhooks", "api-types environment library monitoring"),
     ("http", "api-types common environment http-access http-api http-server immich library monitoring web-ui webdav"),
-    ("cli", "api-types common environment http http-server library monitoring webhooks"),
-    ("desktop", "api-types common environment http http-server library monitoring webhooks"),
+    ("cli", "api-types common doctor environment http http-server library monitoring webhooks"),
+    ("desktop", "api-types common doctor environment http http-server library monitoring status webhooks"),
 ];
 
 /// The folders of `src-tauri/crates`, from the bottom up.
@@ -69,15 +74,18 @@ const LAYERS: [&str; 7] = [
     "interfaces",
 ];
 
-/// The features of a library. None of them may use another one, whatever the list above says.
-const FEATURES: [&str; 8] = [
+/// The features of a library. Each may use only those before it, whatever the list above says.
+const FEATURES: [&str; 11] = [
     "access",
     "backup",
-    "export",
+    "replication",
     "ingest",
     "recognition",
-    "replication",
+    "export",
     "sharing",
+    "streets",
+    "videos",
+    "phones",
     "tidy",
 ];
 
@@ -101,6 +109,29 @@ fn a_crate_uses_only_its_own_layer_and_those_below() {
         let own = layer(name).unwrap_or(LAYERS.len());
         for other in used.split_whitespace() {
             assert!(layer(other).unwrap() <= own, "{name} uses {other}");
+        }
+    }
+}
+
+#[test]
+fn a_feature_uses_only_the_features_before_it() {
+    let crates = crates();
+    let position = |name: &str| {
+        let is_feature = crates.get(name)?.parent()?.ends_with("features");
+        // `backup-store` is a part of `backup`.
+        let feature = name.split('-').next().filter(|_| is_feature)?;
+        let position = FEATURES.iter().position(|listed| *listed == feature);
+        Some(position.unwrap_or_else(|| panic!("{feature} is not in the list of features")))
+    };
+    for (name, used) in DEPENDENCIES {
+        let Some(own) = position(name) else {
+            continue;
+        };
+        for other in used.split_whitespace() {
+            assert!(
+                position(other) <= Some(own),
+                "{name} uses {other}, which comes later: declare a trait in {name} for what it needs"
+            );
         }
     }
 }
@@ -138,10 +169,6 @@ fn dependencies_point_one_way() {
                 assert!(
                     in_test || allowed.split(' ').any(|one| one == ours),
                     "{name} may not use {ours}"
-                );
-                assert!(
-                    !FEATURES.contains(&name) || !FEATURES.contains(&ours),
-                    "{name} uses the feature {ours}: declare what it needs in core/services.rs"
                 );
             }
             let shell = used == "tauri" || used.starts_with("tauri-");

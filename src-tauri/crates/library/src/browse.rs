@@ -10,7 +10,7 @@ use kinfolio_core::Core;
 use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::copies::substitutes;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::services::ByteStream;
+use kinfolio_core::stores::ByteStream;
 use kinfolio_pixels::playback;
 pub use kinfolio_tidy::stacks::Stack;
 

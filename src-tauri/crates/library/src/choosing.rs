@@ -18,8 +18,8 @@ const SAMPLE: (usize, usize) = (120, 3_000);
 /// The highlights among some records, the best one first. It blocks.
 pub(crate) fn best(library: &Library, photos: &[PhotoFile], count: usize) -> Result<Vec<FileHash>> {
     let tidy = library.tidy();
-    let subjects = tidy
-        .findings()
+    let subjects = library
+        .recognizer()
         .subjects(&Vec::from_iter(photos.iter().map(|photo| photo.id)))?;
     let candidates = photos
         .iter()

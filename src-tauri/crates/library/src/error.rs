@@ -1,12 +1,10 @@
 //! Why a request to this crate fails, with what the user needs to fix it.
 
 use std::io;
-use std::sync::Arc;
 
 use kinfolio_catalog::{FileHash, LabelKind};
 use kinfolio_core::error::{Code, FeatureError};
 use kinfolio_node::DeviceId;
-use kinfolio_pixels::ffmpeg::FfmpegError;
 
 /// Why a request about the household or its ledger fails.
 #[derive(Debug, thiserror::Error)]
@@ -233,28 +231,6 @@ impl FeatureError for EditError {
             Self::UsedSince => Code::Conflict("used_since"),
             Self::OfHiddenPhotos => Code::Forbidden("of_hidden_photos"),
             Self::NothingToUndo | Self::ActionUnknown => Code::Conflict("nothing_to_undo"),
-        }
-    }
-}
-
-/// Why a video cannot be played.
-#[derive(Debug, thiserror::Error)]
-pub enum VideoError {
-    /// The video cannot be converted for browsers.
-    #[error("{0}")]
-    NotConverted(Arc<FfmpegError>),
-}
-
-impl FeatureError for VideoError {
-    fn code(&self) -> Code {
-        match self {
-            Self::NotConverted(error) => match **error {
-                FfmpegError::Missing => Code::Conflict("ffmpeg_missing"),
-                FfmpegError::Failed { .. } => Code::Conflict("ffmpeg_failed"),
-                FfmpegError::Damaged => Code::Conflict("video_damaged"),
-                FfmpegError::Stalled { .. } => Code::Conflict("ffmpeg_stalled"),
-                FfmpegError::Store(_) => Code::Internal,
-            },
         }
     }
 }

@@ -20,7 +20,6 @@ mod choosing;
 pub mod cloud_links;
 pub mod damage;
 mod days;
-pub mod doctor;
 pub mod edit;
 mod error;
 mod event;
@@ -40,21 +39,18 @@ pub mod messages;
 mod migrations;
 pub mod offline;
 mod opening;
-pub mod phones;
 pub mod pictures;
 pub mod places;
 pub mod purge;
 pub mod reindex;
 pub mod shift;
 pub mod showing;
-pub mod streets;
 pub mod suggest;
 pub mod tidy;
 pub mod tv;
 pub mod undo;
 pub mod verify;
 pub mod versions;
-pub mod videos;
 pub mod withheld;
 
 use std::sync::Arc;
@@ -89,9 +85,12 @@ pub use kinfolio_ingest::{
     Origin, check, deleted_files, delivered, file_list, import, upload, watched,
 };
 pub use kinfolio_node as node;
+pub use kinfolio_phones as phones;
 pub use kinfolio_recognition as recognition;
 pub use kinfolio_replication::scrub;
 pub use kinfolio_samples as sample;
+pub use kinfolio_streets as streets;
+pub use kinfolio_videos as videos;
 pub use kinfolio_vision as vision;
 
 /// An open library; clones share it.
@@ -106,8 +105,10 @@ pub struct Library {
 /// The features whose answers depend on whether the caller may see hidden photos. The others always work on all photos.
 struct Readers {
     exporter: export::Exporter,
+    phones: phones::Phones,
     recognizer: recognition::Recognizer,
     searcher: query::Searcher,
+    videos: videos::Videos,
 }
 
 struct Inner {
@@ -119,17 +120,15 @@ struct Inner {
     replication: kinfolio_replication::Replication,
     tidy: kinfolio_tidy::Tidy,
     sharing: kinfolio_sharing::Sharing,
+    streets: streets::Streets,
     events: broadcast::Sender<Event>,
     /// Whether this process stays open and runs all workers, unlike a short command.
     is_node: bool,
     albums: albums::Cache,
     suggestions: in_place::Suggestions,
-    conversions: videos::Conversions,
-    phones: phones::State,
     cloud_links: cloud_links::State,
     tv: tv::Screens,
     offline: offline::Cache,
-    map_server: streets::server::State,
     network: parking_lot::Mutex<household::network::NetworkSettings>,
     redo: Mutex<undo::RedoStack>,
     /// Held while a device is removed, or an interrupted removal is finished.
@@ -199,6 +198,21 @@ impl Library {
     /// The ways in.
     pub fn ingest(&self) -> &kinfolio_ingest::Ingest {
         &self.inner.ingest
+    }
+
+    /// Its phones, and the apps that upload to it.
+    pub fn phones(&self) -> &phones::Phones {
+        &self.readers().phones
+    }
+
+    /// Its street maps.
+    pub fn streets(&self) -> &streets::Streets {
+        &self.inner.streets
+    }
+
+    /// The versions of its videos for browsers.
+    pub fn videos(&self) -> &videos::Videos {
+        &self.readers().videos
     }
 
     /// What is recognised in its photos.

@@ -36,7 +36,7 @@ use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{self, Errors, Next, Trigger, Worker};
 use serde::{Deserialize, Serialize};
 
-pub(crate) use in_place::{connected_paths, expect_movable};
+pub(crate) use in_place::connected_paths;
 pub(crate) use purges::has_cancelled_purge;
 
 /// All steps. Libraries store their positions, so add a new one at the end, and never remove one.

@@ -17,22 +17,25 @@ use kinfolio_core::folder::layout::Layout;
 use kinfolio_core::household::peers::FileKind;
 use kinfolio_core::lifecycle::opening::{CoreParts, Locked};
 use kinfolio_core::projection::rebuilding::Reporter;
+use kinfolio_core::reading::query::Findings;
 use kinfolio_core::reading::query::Searcher;
-use kinfolio_core::services::Findings;
 use kinfolio_core::tasks::worker;
 use kinfolio_export::Exporter;
 use kinfolio_ingest::Ingest;
 use kinfolio_node::{FileOptions, FileRefused, NetworkOptions};
+use kinfolio_phones::Phones;
 use kinfolio_recognition::Recognizer;
 use kinfolio_replication::{FileProvider, Replication};
 use kinfolio_sharing::Sharing;
+use kinfolio_streets::Streets;
+use kinfolio_videos::Videos;
 use tokio::runtime::Handle;
 use tokio::sync::broadcast;
 
 use crate::event::Event;
 use crate::household::network::NetworkSettings;
 use crate::migrations::Migrating;
-use crate::{Inner, Library, videos};
+use crate::{Inner, Library};
 
 /// Events that a slow listener may fall behind before it misses some.
 const EVENTS_BUFFERED: usize = 1024;
@@ -72,7 +75,12 @@ impl Library {
 
     /// Starts the work of the backup. A long-running process needs this, a short command does not.
     pub fn start_backup(&self) {
-        kinfolio_backup::start(self.backup(), Arc::new(self.replication().clone()));
+        let replication = self.replication().clone();
+        let repair = move |id| {
+            let replication = replication.clone();
+            async move { kinfolio_replication::repair_if_damaged(&replication, id).await }.boxed()
+        };
+        kinfolio_backup::start(self.backup(), Arc::new(repair));
     }
 
     /// Stops all work, stores the last changes in the backup, and seals the ledger. Afterwards every use case fails.
@@ -159,15 +167,14 @@ impl Opened {
         migrating.write_now(&core).await;
         let access = Access::start(core.clone(), self.secrets, is_node);
         let backup = Backup::new(core.clone(), self.link);
-        let replication = Replication::start(core.clone(), Arc::new(backup.clone()));
-        let files = Arc::new(replication.clone());
+        let replication = Replication::start(core.clone(), backup.clone());
         let started = Arc::new(OnceLock::<Ingest>::new());
         let imports = started.clone();
         let previews = kinfolio_tidy::Previews::new(core.stores().previews.clone());
         let recognizer = Recognizer::new(
             core.clone(),
             self.findings,
-            files.clone(),
+            replication.clone(),
             Arc::new(previews.clone()),
             Arc::new(move || imports.get().is_some_and(Ingest::is_importing)),
             listener(&events, |()| Event::Recognition),
@@ -190,32 +197,34 @@ impl Opened {
         );
         let exporter = Exporter::new(
             searcher.clone(),
-            files,
+            replication.clone(),
             listener(&events, |job| Event::Export(Box::new(job))),
         );
+        let phones = Phones::new(core.clone(), access.clone(), ingest.clone());
+        let videos = Videos::start(searcher.clone(), replication.clone());
         let inner = Arc::new(Inner {
             readers: [false, true].map(|shows_hidden| crate::Readers {
                 exporter: exporter.showing_hidden(shows_hidden),
+                phones: phones.showing_hidden(shows_hidden),
                 recognizer: recognizer.showing_hidden(shows_hidden),
                 searcher: searcher.showing_hidden(shows_hidden),
+                videos: videos.showing_hidden(shows_hidden),
             }),
             access,
             backup,
             ingest,
             replication,
             sharing,
+            streets: Streets::new(core.clone()),
             events,
-            tidy: kinfolio_tidy::Tidy::new(&core, Arc::new(recognizer.clone()), previews),
+            tidy: kinfolio_tidy::Tidy::new(&core, recognizer.clone(), previews),
             is_node,
             albums: Default::default(),
             suggestions: Default::default(),
-            conversions: Default::default(),
-            phones: Default::default(),
             cloud_links: Default::default(),
             tv: Default::default(),
             offline: Default::default(),
             network: self.network.into(),
-            map_server: Default::default(),
             redo: Default::default(),
             removing: Default::default(),
         });
@@ -224,7 +233,6 @@ impl Opened {
             shows_hidden: true,
             phone: None,
         };
-        worker::start(&library, videos::Converting::default());
         // A short command reaches no other device, so it would take all of them for lost.
         if is_node {
             worker::start(&library, crate::household::removal::FinishingRemovals);

@@ -1,24 +1,27 @@
-//! Implements the service [`BackupCopies`], through which other features use the backup without depending on this
-//! crate. For example, `replication` downloads a missing original with it, and asks it before a local original is
-//! dropped. The trait documents each method.
+//! What other features ask of the backup. For example, `replication` downloads a missing original from it, and asks it
+//! before a local original is dropped.
 
 use std::collections::BTreeSet;
 
-use async_trait::async_trait;
 use futures_util::{StreamExt, TryStreamExt};
 use kinfolio_backup_branches::store_error;
 use kinfolio_backup_store::BackupStoreError;
 use kinfolio_catalog::FileHash;
 use kinfolio_core::error::Result;
-use kinfolio_core::services::{BackupCopies, ByteStream, KnownBackup, Presence};
+use kinfolio_core::known_backup::KnownBackup;
+use kinfolio_core::stores::ByteStream;
 
 use crate::original_check::{self, open_at};
+use crate::watching::{self, Presence};
 use crate::work::Work;
 use crate::{Backup, check_request, messages, moving, previews, rehearsal};
 
-#[async_trait]
-impl BackupCopies for Backup {
-    async fn fetch(&self, id: FileHash, size: u64, offset: u64) -> Result<Option<ByteStream>> {
+impl Backup {
+    /// The verified bytes of an original from `offset` on. `None` if the backup lacks it, or if none is set.
+    ///
+    /// # Errors
+    /// The backup cannot be read, or its copy is damaged.
+    pub async fn fetch(&self, id: FileHash, size: u64, offset: u64) -> Result<Option<ByteStream>> {
         let Some(store) = self.connection().open().await else {
             return Ok(None);
         };
@@ -49,7 +52,12 @@ impl BackupCopies for Backup {
         }
     }
 
-    async fn fetch_from_origin(
+    /// As [`Backup::fetch`], but from the backup that this device was restored from. The household may use
+    /// another backup by now.
+    ///
+    /// # Errors
+    /// As [`Backup::fetch`].
+    pub async fn fetch_from_origin(
         &self,
         id: FileHash,
         size: u64,
@@ -75,7 +83,8 @@ impl BackupCopies for Backup {
         }
     }
 
-    fn found_missing(&self, lost: &BTreeSet<FileHash>) {
+    /// Notes the originals that are missing in the backup, as long as the ledger does not record that.
+    pub fn found_missing(&self, lost: &BTreeSet<FileHash>) {
         let connection = self.connection();
         connection.update_status(|status| status.lost = lost.len() as u64);
         match (lost.first(), connection.address()) {
@@ -90,7 +99,8 @@ impl BackupCopies for Backup {
         }
     }
 
-    fn request_check(&self) {
+    /// Requests a check of the backup for further missing originals, after one was found missing.
+    pub fn request_check(&self) {
         match self.connection().connected_name() {
             // A folder is also sampled. For a cloud, only the listing is compared.
             Some(name) if name.starts_with("file:") => check_request::request_check(self, &name),
@@ -99,7 +109,11 @@ impl BackupCopies for Backup {
         }
     }
 
-    fn request_scrub(&self) -> Result<()> {
+    /// Requests a scrub of each disk of the backup, for when that disk is next connected.
+    ///
+    /// # Errors
+    /// The catalogue cannot be read.
+    pub fn request_scrub(&self) -> Result<()> {
         if let Some(address) = self.connection().address_in_ledger() {
             for name in self.projection().view().stored_at(&address)?.keys() {
                 rehearsal::request(self, name);
@@ -108,17 +122,23 @@ impl BackupCopies for Backup {
         Ok(())
     }
 
-    fn note_arrived(&self, count: u64) {
+    /// Notes that originals have arrived on this device without a new photo. The backup may need them.
+    pub fn note_arrived(&self, count: u64) {
         self.connection()
             .update_status(|status| status.arrived += count);
     }
 
-    async fn fetch_previews(&self, id: FileHash) -> Result<bool> {
+    /// Gets the previews of a pending photo. Returns whether they are here now.
+    ///
+    /// # Errors
+    /// The backup cannot be read, or the previews cannot be stored.
+    pub async fn fetch_previews(&self, id: FileHash) -> Result<bool> {
         previews::fetch(self, id).await
     }
 
-    async fn look(&self) -> Presence {
-        let presence = crate::watching::probe(self).await;
+    /// Looks at the backup's address now.
+    pub async fn look(&self) -> Presence {
+        let presence = watching::probe(self).await;
         // A command runs none of the backup's workers, so nobody else would notice a loss before a card is deleted.
         if matches!(presence, Presence::Connected(_))
             && let Err(error) = crate::ledger_files::look_now(self).await
@@ -128,11 +148,24 @@ impl BackupCopies for Backup {
         presence
     }
 
-    async fn holds_now(&self, id: FileHash, size: u64, verified_ms: i64) -> Result<Option<String>> {
+    /// The name of the backup, if it has a good copy right now. That copy was last verified at `verified_ms`.
+    ///
+    /// # Errors
+    /// The backup or the catalogue cannot be read.
+    pub async fn holds_now(
+        &self,
+        id: FileHash,
+        size: u64,
+        verified_ms: i64,
+    ) -> Result<Option<String>> {
         original_check::holds_now(self, id, size, verified_ms).await
     }
 
-    async fn lacks(&self, id: FileHash, size: u64) -> Result<bool> {
+    /// Whether the backup answers and has no good copy.
+    ///
+    /// # Errors
+    /// The backup or the catalogue cannot be read.
+    pub async fn lacks(&self, id: FileHash, size: u64) -> Result<bool> {
         original_check::lacks(self, id, size).await
     }
 }

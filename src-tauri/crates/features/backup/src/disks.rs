@@ -30,7 +30,7 @@ use kinfolio_core::copies::copy_counts::{CopyCounts, OnDisk};
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::folder::layout::Layout;
 use kinfolio_core::household::settings::settings;
-use kinfolio_core::services::KnownBackup;
+use kinfolio_core::known_backup::KnownBackup;
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_node::TaskName;
 

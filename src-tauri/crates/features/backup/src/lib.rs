@@ -66,7 +66,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kinfolio_core::Core;
-use kinfolio_core::services::{KnownBackup, PhotoFiles};
+use kinfolio_core::known_backup::KnownBackup;
 use kinfolio_core::tasks::worker;
 use tokio::sync::Mutex;
 
@@ -82,7 +82,9 @@ pub use new_blocks::fetch as fetch_new_blocks;
 pub use new_versions::allow_new_versions;
 pub use pace::note_use;
 pub use status::{look_at_folder, status};
+pub use storing::Repair;
 pub use voting::prepare as prepare_to_vote;
+pub use watching::Presence;
 
 /// How long closing waits for the backup.
 const FINISH_TIME_MAX: Duration = Duration::from_secs(3);
@@ -136,8 +138,8 @@ impl Backup {
 
 /// Starts all workers of the backup. They run until the library closes, also if a backup is only set later. A
 /// long-running process calls this, and a short command does not.
-pub fn start(backup: &Backup, files: Arc<dyn PhotoFiles>) {
-    worker::start(backup, storing::Storing::new(files));
+pub fn start(backup: &Backup, repair: Repair) {
+    worker::start(backup, storing::Storing::new(repair));
     worker::start(backup, bundles::Carrying::default());
     worker::start(backup, moving::Moving::default());
     worker::start(backup, purging::Purging::default());

@@ -3,7 +3,7 @@
 
 use kinfolio_backup_store::Address;
 use kinfolio_core::error::Result;
-use kinfolio_core::services::KnownBackup;
+use kinfolio_core::known_backup::KnownBackup;
 
 pub use kinfolio_backup_branches::store_error;
 pub use kinfolio_backup_store::{BackupStoreError, LinkFolder, Obstacle};

@@ -13,7 +13,7 @@ use std::collections::BTreeMap;
 use kinfolio_backup_store::Inventory;
 use kinfolio_catalog::{Cursor, FileHash, LibraryEdit};
 use kinfolio_core::error::Result;
-use kinfolio_core::services::KnownBackup;
+use kinfolio_core::known_backup::KnownBackup;
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
 
 use crate::Backup;

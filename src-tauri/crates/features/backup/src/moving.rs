@@ -19,7 +19,7 @@ use kinfolio_catalog::{Cursor, FileHash, Height};
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::Result;
-use kinfolio_core::services::ByteStream;
+use kinfolio_core::stores::ByteStream;
 use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use tokio::time::{Instant, sleep};

@@ -14,7 +14,7 @@ use kinfolio_core::backup_name::disk_of;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
-use kinfolio_core::services::RestoreMode;
+use kinfolio_core::known_backup::RestoreMode;
 use kinfolio_node::{Height, HouseholdId};
 use tokio::sync::OnceCell;
 

@@ -16,7 +16,7 @@
 use std::time::Duration;
 
 use kinfolio_backup_store::BackupStore;
-use kinfolio_core::services::KnownBackup;
+use kinfolio_core::known_backup::KnownBackup;
 use tokio::time::Instant;
 
 use crate::Backup;

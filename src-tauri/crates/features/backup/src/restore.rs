@@ -50,7 +50,7 @@ pub(crate) use gap::RepeatingPurges;
 pub use access::{Paused, PausedKind, Resumed, is_access_paused, paused_access, resume_access};
 pub use continuation::ContinuationCheck;
 pub use gap::add_first_edit;
-pub use kinfolio_core::services::RestoreMode;
+pub use kinfolio_core::known_backup::RestoreMode;
 
 /// What no backup holds, so that people have to set it up again after a restore.
 pub const NOT_RESTORED: [&str; 4] = ["password", "certificate", "webhooks", "watched_folders"];

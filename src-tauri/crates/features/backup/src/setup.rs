@@ -14,7 +14,7 @@ use kinfolio_common::platform::{DiskRelation, compare_disks, sync_folder};
 use kinfolio_core::Core;
 use kinfolio_core::backup_name::disk_of;
 use kinfolio_core::error::Result;
-use kinfolio_core::services::KnownBackup;
+use kinfolio_core::known_backup::KnownBackup;
 use kinfolio_environment::threads::block_in_place;
 use tokio::runtime::Handle;
 use tokio::task::spawn_blocking;

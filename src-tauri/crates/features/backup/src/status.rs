@@ -4,7 +4,7 @@
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::copies::safety::SharedDisk;
 use kinfolio_core::household::peers;
-use kinfolio_core::services::{BackupCopies, KnownBackup};
+use kinfolio_core::known_backup::KnownBackup;
 
 use crate::connection::Status;
 use crate::{Backup, disks, messages};

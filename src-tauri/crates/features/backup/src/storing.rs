@@ -21,13 +21,14 @@ use std::panic::resume_unwind;
 use std::sync::Arc;
 use std::time::Duration;
 
+use futures_util::future::BoxFuture;
 use futures_util::future::join_all;
 use futures_util::{StreamExt, TryStreamExt, stream};
 use kinfolio_backup_branches::store_error;
 use kinfolio_backup_store::{BackupStore, BackupStoreError, Put};
 use kinfolio_catalog::{FileHash, LibraryEdit};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::services::{KnownBackup, PhotoFiles};
+use kinfolio_core::known_backup::KnownBackup;
 use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
@@ -70,9 +71,13 @@ const RECORD_EVERY: Duration = Duration::from_secs(2);
 /// has claimed its upload (`storing/claims.rs`).
 const POSTPONED_PAUSE: Duration = Duration::from_secs(5);
 
+/// Downloads an original again if it turns out to be damaged on this device, and returns whether that helped. This is
+/// the work of `replication`, which builds on this crate.
+pub type Repair = Arc<dyn Fn(FileHash) -> BoxFuture<'static, Result<bool>> + Send + Sync>;
+
 /// The worker that uploads the originals that the backup lacks.
 pub(crate) struct Storing {
-    files: Arc<dyn PhotoFiles>,
+    repair: Repair,
     queue: UploadQueue,
     /// The value of `arrivals` in `round` at the last rescan of the skipped originals. That value adds up the counters
     /// of the ways in which an original can reach this device. Only a change matters: a skipped original may be here
@@ -83,9 +88,9 @@ pub(crate) struct Storing {
 }
 
 impl Storing {
-    pub(crate) fn new(files: Arc<dyn PhotoFiles>) -> Self {
+    pub(crate) fn new(repair: Repair) -> Self {
         Self {
-            files,
+            repair,
             queue: UploadQueue::default(),
             arrivals: 0,
             repaired: 0,
@@ -131,7 +136,7 @@ impl Worker<Backup> for Storing {
         }
         // A new backup is treated like one with a problem, because it is unknown whether it can be reached.
         let after_trouble = is_new || connection.has_trouble(Work::Originals);
-        let has_more = upload_some(backup, &self.files, &mut self.queue, after_trouble).await?;
+        let has_more = upload_some(backup, &self.repair, &mut self.queue, after_trouble).await?;
         Ok(match has_more {
             true => Next::Now,
             // Postponed originals, a rescan or the marker are still to do.
@@ -151,7 +156,7 @@ impl Worker<Backup> for Storing {
 /// follow at once.
 async fn upload_some(
     backup: &Backup,
-    files: &Arc<dyn PhotoFiles>,
+    repair: &Repair,
     queue: &mut UploadQueue,
     after_trouble: bool,
 ) -> Result<bool> {
@@ -204,7 +209,7 @@ async fn upload_some(
     if claimed.is_empty() {
         return Ok(false);
     }
-    let stored = upload_claimed(backup, files, queue, &store, claimed).await;
+    let stored = upload_claimed(backup, repair, queue, &store, claimed).await;
     queue.is_failing = stored.is_err();
     connection.update_status(|status| status.waiting = Some(queue.len()));
     stored.map(|()| true)
@@ -239,7 +244,7 @@ async fn refresh_queue(backup: &Backup, queue: &mut UploadQueue, address: &str) 
 /// finished uploads are still recorded.
 async fn upload_claimed(
     backup: &Backup,
-    files: &Arc<dyn PhotoFiles>,
+    repair: &Repair,
     queue: &mut UploadQueue,
     store: &BackupStore,
     claimed: Vec<Upload>,
@@ -259,12 +264,12 @@ async fn upload_claimed(
             // Each upload is a task, so that all cores hash and encrypt, and so that uploads go on while others are
             // recorded.
             let here = backup.clone();
-            let files = files.clone();
+            let repair = repair.clone();
             let store = store.clone();
             let slots = Arc::clone(&slots);
             let upload = async move {
                 let _slots = slots.acquire_many(weight(original.size)).await;
-                upload(&here, &*files, &store, original).await
+                upload(&here, &repair, &store, original).await
             };
             AbortOnDropHandle::new(backup.tasks().spawn(upload))
         })
@@ -318,14 +323,14 @@ fn is_file_away(backup: &Backup, id: &FileHash) -> bool {
 /// Uploads an original. If that fails because the local file is damaged, the file is repaired and uploaded again.
 async fn upload(
     backup: &Backup,
-    files: &dyn PhotoFiles,
+    repair: &Repair,
     store: &BackupStore,
     original: Upload,
 ) -> (Upload, Result<(), BackupStoreError>) {
     let put = put(backup, store, &original).await;
     match put {
         Err(error) if !error.affects_whole_backup() => {
-            match files.repair_if_damaged(original.id).await {
+            match repair(original.id).await {
                 Ok(true) => {
                     let again = self::put(backup, store, &original).await;
                     (original, again)

@@ -10,7 +10,7 @@ use kinfolio_backup_branches::as_store_error;
 use kinfolio_backup_store::{BackupStore, BackupStoreError, Contents};
 use kinfolio_core::error::Result;
 use kinfolio_core::household::peers;
-use kinfolio_core::services::{KnownBackup, Presence};
+use kinfolio_core::known_backup::KnownBackup;
 use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_environment::now_ms;
@@ -51,6 +51,17 @@ impl Worker<Backup> for Watching {
         renew_record(backup, &name).await?;
         Ok(Next::Within(PAUSE))
     }
+}
+
+/// What is at the backup's address.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Presence {
+    /// The backup with this name in the ledger.
+    Connected(String),
+    /// A disk or a cloud without the backup. It may have been erased.
+    Lacking,
+    /// Nothing that answers, or no backup is set.
+    Away,
 }
 
 /// Finds out what is at the backup's address now, and saves the time if it is the backup. The result is `Lacking` if a

@@ -20,12 +20,13 @@ use kinfolio_catalog::{Kind, PhotoFile, TakenSource};
 use kinfolio_common::limits::FREE_BYTES_MIN;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 use kinfolio_core::household::settings;
-use kinfolio_core::services::ByteStream;
+use kinfolio_core::stores::ByteStream;
 use kinfolio_environment::PerProcess;
 use kinfolio_formats::embedded::embed;
 use kinfolio_formats::endings::{MOVIES, PICTURES};
 use kinfolio_pixels::clean_video::{self, Container};
 use kinfolio_pixels::ffmpeg::FfmpegError;
+use kinfolio_replication::reading;
 use tempfile::TempPath;
 use tokio::sync::Semaphore;
 use tokio_util::io::ReaderStream;
@@ -173,7 +174,7 @@ async fn clean_video_copy(
     purpose: Purpose,
 ) -> Result<TempPath> {
     let _slot = VIDEO_SLOTS.acquire().await;
-    exporter.files.fetch_original(photo).await?;
+    reading::fetch_original(&exporter.replication, photo).await?;
     let scratch = exporter.layout().scratch();
     let size = photo.size;
     let file = exporter
@@ -280,7 +281,9 @@ impl PhotoCopy {
         exporter: &Exporter,
     ) -> Result<stream::BoxStream<'static, Result<Bytes>>> {
         let pieces: ByteStream = match &self.content {
-            Content::Original => exporter.files.original(&self.photo, None).await?,
+            Content::Original => {
+                reading::original(&exporter.replication, &self.photo, None).await?
+            }
             Content::Drawn(drawn) => stream::iter([Ok(drawn.bytes.clone())]).boxed(),
             Content::Video(path) => {
                 let file = tokio::fs::File::open(path).await.doing("read", path)?;

@@ -15,6 +15,7 @@ use kinfolio_environment::PerProcess;
 use kinfolio_formats::embedded::{embed, for_drawn_copy};
 use kinfolio_formats::{exif, frames};
 use kinfolio_pixels::preview::{Rendering, Size, jpeg_size};
+use kinfolio_replication::reading;
 use tokio::sync::Semaphore;
 
 use crate::Exporter;
@@ -156,7 +157,7 @@ async fn draw<T: Send + 'static>(
     if photo.purged {
         return Err(LibraryError::Purged { id: photo.id });
     }
-    exporter.files.fetch_original(photo).await?;
+    reading::fetch_original(&exporter.replication, photo).await?;
     let exporter_for_thread = exporter.clone();
     let slot = DRAWING_SLOTS.acquire().await;
     let drawing = move || {

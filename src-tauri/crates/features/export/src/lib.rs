@@ -44,11 +44,11 @@ use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::event::Listener;
 use kinfolio_core::reading::query::{Alternative, Searcher};
 use kinfolio_core::reading::selection::Selection;
-use kinfolio_core::services::PhotoFiles;
 use kinfolio_core::tasks::jobs::{self, Entry, Jobs};
 use kinfolio_core::tasks::power::Work;
 use kinfolio_environment::activity;
 use kinfolio_environment::random;
+use kinfolio_replication::Replication;
 use tokio::sync::{Semaphore, SemaphorePermit, watch};
 use tokio_util::sync::CancellationToken;
 
@@ -225,17 +225,17 @@ impl jobs::Job for Job {
 pub struct Exporter {
     #[deref(forward)]
     searcher: Searcher,
-    files: Arc<dyn PhotoFiles>,
+    replication: Replication,
     state: Arc<Exports>,
     listener: Listener<Job>,
 }
 
 impl Exporter {
     /// Creates the handle. `listener` is called with the status of an export when it makes progress.
-    pub fn new(searcher: Searcher, files: Arc<dyn PhotoFiles>, listener: Listener<Job>) -> Self {
+    pub fn new(searcher: Searcher, replication: Replication, listener: Listener<Job>) -> Self {
         Self {
             searcher,
-            files,
+            replication,
             state: Arc::default(),
             listener,
         }

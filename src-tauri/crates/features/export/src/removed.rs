@@ -9,6 +9,7 @@ use kinfolio_core::error::Result;
 use kinfolio_formats::sidecars::SidecarDetails;
 use kinfolio_formats::taken::FileDates;
 use kinfolio_pixels::source::Source;
+use kinfolio_replication::reading;
 use kinfolio_stores::metadata;
 
 use crate::Exporter;
@@ -37,7 +38,7 @@ pub(crate) async fn without_removed(exporter: &Exporter, copy: PhotoCopy) -> Res
 /// Whether the file itself has a position or caption that its photo has lost. The record cannot tell, because it also
 /// has the values from sidecars, and a raw file must not become a JPEG for a caption that only its sidecar had.
 async fn has_removed_values(exporter: &Exporter, photo: &PhotoFile) -> Result<bool> {
-    exporter.files.fetch_original(photo).await?;
+    reading::fetch_original(&exporter.replication, photo).await?;
     let path = exporter.stores().originals.path(&photo.id);
     let photo = photo.clone();
     let compare = move || {

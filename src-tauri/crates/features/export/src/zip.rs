@@ -18,7 +18,7 @@ use futures_util::{StreamExt, TryStreamExt, stream};
 use kinfolio_catalog::{FileHash, PhotoFile};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::reading::selection::Selection;
-use kinfolio_core::services::ByteStream;
+use kinfolio_core::stores::ByteStream;
 use parking_lot::Mutex;
 use rawzip::ZipArchiveWriter;
 use rawzip::time::UtcDateTime;

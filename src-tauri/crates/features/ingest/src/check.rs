@@ -12,13 +12,12 @@ mod copies;
 mod details;
 
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 
+use kinfolio_backup::Backup;
 use kinfolio_catalog::{FileHash, ImportId};
 use kinfolio_core::copies::safety::{Absent, Safety};
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::earlier_values::Past;
-use kinfolio_core::services::BackupCopies;
 use kinfolio_core::tasks::jobs::{self, Jobs};
 use kinfolio_environment::{activity, random};
 use kinfolio_formats::names::escaped_path;
@@ -108,7 +107,7 @@ impl jobs::Job for Check {
 }
 
 /// Starts a check of these absolute paths, and returns immediately.
-pub fn start(ingest: &Ingest, backup: Arc<dyn BackupCopies>, paths: Vec<PathBuf>) -> Check {
+pub fn start(ingest: &Ingest, backup: Backup, paths: Vec<PathBuf>) -> Check {
     let check = Check {
         id: ImportId(random()),
         state: JobState::Running,

@@ -13,10 +13,10 @@ use std::fs::{self, File};
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
+use crate::replacement::ENCRYPTION_BYTES_MAX;
 use kinfolio_catalog::{FileHash, Kind};
 use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::StateFile;
-use kinfolio_core::replacement::ENCRYPTION_BYTES_MAX;
 use kinfolio_core::stores::in_place::key_of;
 use kinfolio_formats::endings::has_media_name;
 use kinfolio_ingest_pipeline::arriving::{self, Arrival};

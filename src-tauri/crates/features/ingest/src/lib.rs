@@ -36,6 +36,7 @@ pub mod messages;
 mod origin;
 mod record;
 mod remark;
+pub mod replacement;
 mod reread;
 mod same_picture;
 mod shared_labels;

@@ -11,7 +11,7 @@
 //! - The photo's file was moved or renamed: it is gone from its path, or from the folder that is imported.
 //! - The photo's file is in place on a disk that is not connected, and the name and folder are the same.
 //!
-//! In all cases `core/replacement.rs` says what the new file is. Only in the first case can a file with an edited
+//! In all cases `ingest/replacement.rs` says what the new file is. Only in the first case can a file with an edited
 //! picture be a version. In the other cases the file must have the same picture data. An equal picture from anywhere
 //! else is another photo.
 //!
@@ -31,11 +31,11 @@ use std::collections::HashSet;
 use std::path::Path;
 use std::time::UNIX_EPOCH;
 
+use crate::replacement::{Content, Relation, relation};
 use kinfolio_catalog::{Contents, FileHash, Framing, HistoryEvent, Metadata, PhotoFile, View};
 use kinfolio_common::platform;
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::file_names;
-use kinfolio_core::replacement::{Content, Relation, relation};
 use kinfolio_core::stores::in_place::{PathKey, Presence, Trace, is_on_card};
 use kinfolio_ingest_pipeline::{Prepared, SourceFile};
 use kinfolio_stores::Alignment;
@@ -111,7 +111,7 @@ impl EarlierFile {
         Self::compare(ingest, view, photo, (now, path), || None)
     }
 
-    /// Asks `core/replacement.rs` for the relation, and corrects it in a case that depends on the path.
+    /// Asks `ingest/replacement.rs` for the relation, and corrects it in a case that depends on the path.
     fn compare(
         ingest: &Ingest,
         view: &View,

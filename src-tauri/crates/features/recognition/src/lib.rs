@@ -19,9 +19,11 @@ pub mod download;
 mod error;
 mod exchange;
 mod grouping;
+mod looks;
 mod pace;
 pub mod people;
 mod search;
+mod stacks;
 mod status;
 mod store;
 mod switches;
@@ -33,14 +35,16 @@ use std::sync::Arc;
 use kinfolio_core::Core;
 use kinfolio_core::event::Listener;
 use kinfolio_core::folder::layout::Layout;
-use kinfolio_core::services::{PhotoFiles, Stacks};
 use kinfolio_core::tasks::worker;
+use kinfolio_replication::Replication;
 use kinfolio_vision::Models;
 use parking_lot::Mutex;
 use tokio::sync::watch;
 
 pub use error::RecognitionError;
 pub use exchange::serve;
+pub use looks::Look;
+pub use stacks::Stacks;
 pub use status::{JobStatus, Pause, Status, status};
 pub use switches::switch;
 
@@ -95,7 +99,7 @@ pub struct Recognizer {
     #[deref]
     core: Core,
     state: Arc<State>,
-    files: Arc<dyn PhotoFiles>,
+    replication: Replication,
     stacks: Arc<dyn Stacks>,
     is_importing: Arc<dyn Fn() -> bool + Send + Sync>,
     listener: Listener<()>,
@@ -107,7 +111,7 @@ impl Recognizer {
     pub fn new(
         core: Core,
         state: Arc<State>,
-        files: Arc<dyn PhotoFiles>,
+        replication: Replication,
         stacks: Arc<dyn Stacks>,
         is_importing: Arc<dyn Fn() -> bool + Send + Sync>,
         listener: Listener<()>,
@@ -115,7 +119,7 @@ impl Recognizer {
         Self {
             core,
             state,
-            files,
+            replication,
             stacks,
             is_importing,
             listener,

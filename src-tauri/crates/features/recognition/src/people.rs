@@ -15,6 +15,7 @@ use kinfolio_core::household::settings;
 use kinfolio_core::reading::{labels, photo};
 use kinfolio_core::writing::submit::{CommitState, record_settings};
 use kinfolio_pixels::preview;
+use kinfolio_replication::reading;
 use kinfolio_stores::PreviewSize;
 use kinfolio_vision::groups::{Group, GroupId, Groups, Member};
 use kinfolio_vision::things::{self, Thing};
@@ -211,7 +212,7 @@ pub async fn picture(recognizer: &Recognizer, id: FileHash, area: Area) -> Resul
         crop: square_around(area.upright(orientation(turned.turns)), size),
         ..turned
     };
-    let stored = recognizer.files.preview(id, PreviewSize::Large).await?;
+    let stored = reading::preview(&recognizer.replication, id, PreviewSize::Large).await?;
     let draw = move || {
         preview::adjusted(&stored, square, FACE_PX).map_err(|why| LibraryError::NoPreview {
             id,

@@ -1,6 +1,5 @@
 //! Answers the parts of a search that need findings: suggested people, things, text, similar photos and descriptions.
-//! It implements the core's service [`Findings`], through which Tidy up and highlights also learn about faces and
-//! documents.
+//! It implements the core's [`Findings`].
 //!
 //! The index does not hold findings. For `person:anna thing:dog`, the query asks this module for each term, as an
 //! [`Asked`], and gets a list of photos back.
@@ -8,13 +7,13 @@
 //! A search can decide what a link shows, so excluding must err on the safe side. `-about:beach` also excludes the
 //! photos that are not analysed yet, because any of them may show a beach.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::HashSet;
 use std::sync::{Arc, LazyLock};
 
 use async_trait::async_trait;
 use kinfolio_catalog::{FileHash, View};
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::services::{Findings, Look};
+use kinfolio_core::reading::query::Findings;
 use kinfolio_search::{Asked, Pattern, Query, Recognised, Sort, folded};
 use kinfolio_vision::groups::Groups;
 use kinfolio_vision::things::{self, Thing};
@@ -146,44 +145,6 @@ impl Findings for Recognizer {
             LazyLock::new(|| things::all().iter().flat_map(names).map(folded).collect());
         WORDS.contains(word)
     }
-
-    fn looks(&self) -> Result<BTreeMap<FileHash, Look>> {
-        let contents = self.state.store.contents()?;
-        let faces = contents.current(Job::Faces).map(|(_, results)| results);
-        let has_faces = |photo| {
-            faces
-                .and_then(|all| all.get(&photo))
-                .is_some_and(|entry| !entry.found.faces.is_empty())
-        };
-        let look = |(photo, found)| Some((photo, look_of(found)?));
-        Ok(records(contents.of(Job::Scenes, ModelId::built_in()))
-            .filter_map(look)
-            .filter(|(photo, _)| !has_faces(*photo))
-            .collect())
-    }
-
-    fn subjects(&self, photos: &[FileHash]) -> Result<Vec<(bool, Option<Look>)>> {
-        let contents = self.state.store.contents()?;
-        let faces = contents.current(Job::Faces).map(|(_, results)| results);
-        let scenes = contents.of(Job::Scenes, ModelId::built_in());
-        let subject = |photo: &FileHash| {
-            let has_faces = faces
-                .and_then(|all| all.get(photo))
-                .is_some_and(|entry| !entry.found.faces.is_empty());
-            let look = scenes.and_then(|all| look_of(&all.get(photo)?.found));
-            (has_faces, look.filter(|_| !has_faces))
-        };
-        Ok(photos.iter().map(subject).collect())
-    }
-}
-
-/// Whether the model for descriptions has named a screenshot or a document. The callers ignore that for a photo with a
-/// face.
-fn look_of(found: &Found) -> Option<Look> {
-    let shows = |thing: &str| found.things.iter().any(|id| id == thing);
-    shows("screenshot")
-        .then_some(Look::Screenshot)
-        .or(shows("document").then_some(Look::Document))
 }
 
 /// All words by which a thing can be searched for, in English and German.
@@ -193,7 +154,7 @@ fn names(thing: &Thing) -> impl Iterator<Item = &'static str> {
         .chain(thing.words.iter().copied())
 }
 
-fn records(results: Option<Results<'_>>) -> impl Iterator<Item = (FileHash, &Found)> {
+pub(crate) fn records(results: Option<Results<'_>>) -> impl Iterator<Item = (FileHash, &Found)> {
     results
         .into_iter()
         .flat_map(Results::all)

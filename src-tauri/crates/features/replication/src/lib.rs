@@ -38,9 +38,9 @@ pub mod video;
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use kinfolio_backup::Backup;
 use kinfolio_catalog::FileHash;
 use kinfolio_core::Core;
-use kinfolio_core::services::BackupCopies;
 use kinfolio_core::tasks::worker;
 use tokio::sync::{Mutex, watch};
 use tokio_util::sync::CancellationToken;
@@ -48,6 +48,7 @@ use tokio_util::sync::CancellationToken;
 use downloads::{DownloadKind, Downloads};
 
 pub use file_provider::FileProvider;
+pub use repair::repair_if_damaged;
 
 /// The handle of this feature for one open library. Clones share its state.
 #[derive(Clone, derive_more::Deref)]
@@ -55,7 +56,7 @@ pub struct Replication {
     #[deref]
     core: Core,
     /// The household's backup, as a source of originals and as the holder of other copies.
-    backup: Arc<dyn BackupCopies>,
+    backup: Backup,
     state: Arc<State>,
 }
 
@@ -74,7 +75,7 @@ struct State {
 
 impl Replication {
     /// Starts to download, check, repair and delete copies in the background.
-    pub fn start(core: Core, backup: Arc<dyn BackupCopies>) -> Self {
+    pub fn start(core: Core, backup: Backup) -> Self {
         let replication = Self {
             core,
             backup,

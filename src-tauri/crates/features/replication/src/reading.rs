@@ -1,13 +1,10 @@
 //! Gives originals and previews to the rest of the program, for example to show or export a photo. Callers need not
-//! know where a file is: a missing original is downloaded and a damaged one is replaced on the way. Other features use
-//! this module through the trait `PhotoFiles`.
+//! know where a file is: a missing original is downloaded and a damaged one is replaced on the way.
 
 use std::io;
 use std::ops::Range;
 
-use async_trait::async_trait;
 use bytes::Bytes;
-use futures_util::stream::BoxStream;
 use futures_util::{StreamExt, TryStreamExt};
 use kinfolio_catalog::{FileHash, PhotoFile, View};
 use kinfolio_core::Core;
@@ -15,7 +12,7 @@ use kinfolio_core::copies::substitutes;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::household::former_folders;
 use kinfolio_core::reading::labels::may_be_shared;
-use kinfolio_core::services::{ByteStream, PhotoFiles};
+use kinfolio_core::stores::ByteStream;
 use kinfolio_node::Priority;
 use kinfolio_stores::{OriginalError, PreviewSize};
 
@@ -31,7 +28,7 @@ pub async fn original(
     replication: &Replication,
     photo: &PhotoFile,
     range: Option<Range<u64>>,
-) -> Result<BoxStream<'static, io::Result<Bytes>>> {
+) -> Result<ByteStream> {
     if photo.purged {
         return Err(LibraryError::Purged { id: photo.id });
     }
@@ -169,25 +166,14 @@ pub async fn fetch_original(replication: &Replication, photo: &PhotoFile) -> Res
     original::fetch(replication, photo, Priority::Urgent).await
 }
 
-#[async_trait]
-impl PhotoFiles for Replication {
-    async fn original(&self, photo: &PhotoFile, range: Option<Range<u64>>) -> Result<ByteStream> {
-        original(self, photo, range).await
-    }
-
-    async fn fetch_original(&self, photo: &PhotoFile) -> Result<()> {
-        fetch_original(self, photo).await
-    }
-
-    async fn repair_if_damaged(&self, id: FileHash) -> Result<bool> {
-        repair::repair_if_damaged(self, id).await
-    }
-
-    async fn preview(&self, id: FileHash, size: PreviewSize) -> Result<Bytes> {
-        preview(self, id, size).await
-    }
-
-    async fn available_preview(&self, id: FileHash, size: PreviewSize) -> Result<Bytes> {
-        crate::preview::fetch(self, id, size, None, Priority::Background).await
-    }
+/// As [`preview`], but never downloads an original.
+///
+/// # Errors
+/// No device that is online has the preview.
+pub async fn available_preview(
+    replication: &Replication,
+    id: FileHash,
+    size: PreviewSize,
+) -> Result<Bytes> {
+    crate::preview::fetch(replication, id, size, None, Priority::Background).await
 }

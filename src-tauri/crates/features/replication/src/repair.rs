@@ -93,7 +93,10 @@ async fn repair(replication: &Replication, photo: &PhotoFile, fault: &str) -> Re
 
 /// Hashes an original of any size, and downloads it again if it is damaged or missing. Returns whether it was replaced.
 /// If that fails, the copy is reported as suspect.
-pub(crate) async fn repair_if_damaged(replication: &Replication, id: FileHash) -> Result<bool> {
+///
+/// # Errors
+/// No good copy is within reach, or it cannot be stored.
+pub async fn repair_if_damaged(replication: &Replication, id: FileHash) -> Result<bool> {
     let repaired = repair_now(replication, id).await;
     repaired.inspect_err(|_| replication.copies().suspects.here(id))
 }

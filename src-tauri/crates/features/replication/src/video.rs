@@ -1,5 +1,5 @@
 //! Asks the household's other devices for a video that one of them has already converted for playing. Converting is
-//! slow, so `library/videos.rs` tries this before it converts a video itself.
+//! slow, so `videos/lib.rs` tries this before it converts a video itself.
 
 use kinfolio_catalog::PhotoFile;
 use kinfolio_core::household::peers::{FileKind, within_reach};

@@ -7,7 +7,7 @@
 //! because a photo that Grandma sent is often the only picture of that day.
 
 use kinfolio_catalog::{Kind, PhotoFile};
-use kinfolio_core::services::Look;
+use kinfolio_recognition::Look;
 
 use crate::copies::{Compare, Originals};
 use crate::proposal::{Card, Proposal, Reason, Step};

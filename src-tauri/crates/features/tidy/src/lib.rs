@@ -62,9 +62,10 @@ use kinfolio_catalog::{FileHash, PictureEdit, View};
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::cache_invalidation::Position;
-use kinfolio_core::services::{Findings, Look};
 use kinfolio_formats::gpx;
 use kinfolio_pixels::preview::is_scaled_copy;
+use kinfolio_recognition::Look;
+use kinfolio_recognition::Recognizer;
 use kinfolio_stores::PreviewSize;
 use parking_lot::Mutex;
 
@@ -86,7 +87,7 @@ const PHOTOS_PER_STEP: usize = 2_000;
 pub struct Tidy {
     #[deref]
     core: Core,
-    findings: Arc<dyn Findings>,
+    recognizer: Recognizer,
     state: Arc<Mutex<State>>,
     previews: Previews,
 }
@@ -117,10 +118,10 @@ struct State {
 
 impl Tidy {
     /// Creates the handle. The catalogue is not read until a method needs the shots.
-    pub fn new(core: &Core, findings: Arc<dyn Findings>, previews: Previews) -> Self {
+    pub fn new(core: &Core, recognizer: Recognizer, previews: Previews) -> Self {
         Self {
             core: core.showing_hidden(false),
-            findings,
+            recognizer,
             state: Arc::default(),
             previews,
         }
@@ -129,11 +130,6 @@ impl Tidy {
     /// The cache of what previews show about their photos, such as blur.
     pub fn previews(&self) -> &Previews {
         &self.previews
-    }
-
-    /// What was recognised in photos.
-    pub fn findings(&self) -> &dyn Findings {
-        &*self.findings
     }
 
     /// The proposals of [`Card::Stacks`], which [`Tidy::proposals`] leaves out. They are computed on each call.
@@ -242,7 +238,7 @@ impl Tidy {
             .blocking(move || {
                 let mut state = tidy.state.lock();
                 state.catch_up(&tidy, &tidy.view())?;
-                state.update_looks(tidy.findings.looks()?);
+                state.update_looks(tidy.recognizer.looks()?);
                 Ok(read(&mut state))
             })
             .await

@@ -12,9 +12,9 @@ use kinfolio_catalog::{
     Answer, FileHash, GuessSource, Kind, PhotoFile, Picture, Position, Precision, TakenSource,
     WallTime,
 };
-use kinfolio_core::services::Look;
 use kinfolio_environment::now_ms;
 use kinfolio_formats::{folder_name, makers};
+use kinfolio_recognition::Look;
 
 use crate::camera_kinds::CameraKind;
 use crate::liking::liking;

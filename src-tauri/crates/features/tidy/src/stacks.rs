@@ -7,7 +7,7 @@
 use kinfolio_catalog::burst::{self, Exposure};
 use kinfolio_catalog::{FileHash, TimelineRow, View, YearMonth};
 use kinfolio_core::error::Result;
-use kinfolio_core::services::Stacks;
+use kinfolio_recognition::Stacks;
 
 use crate::liking::liking;
 use crate::pictures::Previews;

@@ -333,8 +333,8 @@ pub enum ReportBody {
 }
 
 impl LedgerStatus {
-    /// Converts the status.
-    pub fn new(status: &Status) -> Self {
+    /// Converts the status. `summarise` decides its line from all other fields.
+    pub fn new(status: &Status, summarise: fn(&Self) -> Summary) -> Self {
         let node = &status.node;
         let facts = Self {
             summary: Summary::default(),
@@ -408,7 +408,7 @@ impl LedgerStatus {
             members: status.devices.iter().map(MemberBody::new).collect(),
         };
         Self {
-            summary: Summary::of(&facts),
+            summary: summarise(&facts),
             ..facts
         }
     }

@@ -72,7 +72,6 @@ pub mod transfers;
 pub mod tv;
 pub mod updated;
 pub mod versions;
-pub mod warnings;
 pub mod watched;
 pub mod whole_photos;
 pub mod words;

@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 use crate::ledger::summary::{Advice, Sentence, Summary};
 
 /// The code and the JSON of each language. `build.rs` lists the files.
-pub(crate) const LANGUAGES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/languages.rs"));
+pub const LANGUAGES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/languages.rs"));
 
 /// The texts of one language.
 #[derive(Debug)]

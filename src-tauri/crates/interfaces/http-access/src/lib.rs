@@ -81,7 +81,7 @@ impl Guard {
             Access::Local => Grant::ADMIN,
             Access::Network { .. } => self.check_token(client, token).await?,
         };
-        Ok(Sender::of(&self.library, grant)?)
+        Ok(Sender::of(self.library.phones(), grant)?)
     }
 }
 
@@ -236,7 +236,7 @@ async fn check_network(guard: &Guard, client: &Client, request: &Parts) -> Resul
     };
     audience.admit(&caller)?;
     if caller.is_phone() {
-        Sender::of(&guard.library, grant)?;
+        Sender::of(guard.library.phones(), grant)?;
     }
     Ok(caller)
 }

@@ -37,25 +37,25 @@ async fn follow_switch(library: Library) {
     let caught_up = library.core().projection().catching_up.wait();
     closing.run_until_cancelled(caught_up).await;
     while closing
-        .run_until_cancelled(phones::wait_until_allowed(&library, true))
+        .run_until_cancelled(phones::wait_until_allowed(library.phones(), true))
         .await
         .is_some()
     {
         let stop = closing.child_token();
         let switched_off = async {
-            stop.run_until_cancelled(phones::wait_until_allowed(&library, false))
+            stop.run_until_cancelled(phones::wait_until_allowed(library.phones(), false))
                 .await;
             stop.cancel();
         };
         let listening = async {
             while let Err(trouble) = listen(&library, &stop).await {
-                if phones::listening(&library).is_none() {
+                if phones::listening(library.phones()).is_none() {
                     tracing::warn!(
                         trouble = trouble.to_string(),
                         "phones cannot reach this device"
                     );
                 }
-                phones::set_listening(&library, Some(Err(trouble)));
+                phones::set_listening(library.phones(), Some(Err(trouble)));
                 if stop
                     .run_until_cancelled(tokio::time::sleep(INTERVAL))
                     .await
@@ -66,7 +66,7 @@ async fn follow_switch(library: Library) {
             }
         };
         tokio::join!(switched_off, listening);
-        phones::set_listening(&library, None);
+        phones::set_listening(library.phones(), None);
     }
 }
 
@@ -105,10 +105,12 @@ async fn listen(library: &Library, stop: &CancellationToken) -> Result<(), Messa
     ));
     let publish = async {
         loop {
-            if let Err(error) = phones::publish_addresses(library, &reachable_at(address)).await {
+            if let Err(error) =
+                phones::publish_addresses(library.phones(), &reachable_at(address)).await
+            {
                 tracing::warn!(%error, "other devices do not learn this one's address for phones");
             }
-            phones::set_listening(library, Some(Ok(address)));
+            phones::set_listening(library.phones(), Some(Ok(address)));
             tokio::time::sleep(INTERVAL).await;
         }
     };

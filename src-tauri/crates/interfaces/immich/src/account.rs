@@ -173,7 +173,7 @@ pub(crate) async fn validate(_: User) -> Json<Value> {
 /// The fields of all schemas that describe a user.
 pub(crate) fn about(library: &Library, sender: Sender) -> Value {
     json!({
-        "id": ids::of_user(sender.id), "name": sender.name(library),
+        "id": ids::of_user(sender.id), "name": sender.name(library.phones()),
         "email": format!("{}@{}", sender.id, phones::host_name(library.core())),
         "storageLabel": household::status(library.core()).household,
         "avatarColor": "orange", "hasProfileImage": false, "profileImagePath": "", "status": "active",
@@ -211,7 +211,7 @@ pub(crate) async fn key(State(library): State<Library>, User { sender, .. }: Use
         &["asset.upload", "user.read"]
     };
     Json(json!({
-        "id": ids::of_user(sender.id), "name": sender.name(&library), "permissions": permissions,
+        "id": ids::of_user(sender.id), "name": sender.name(library.phones()), "permissions": permissions,
         "createdAt": ids::time(0), "updatedAt": ids::time(0),
     }))
 }

@@ -168,8 +168,11 @@ pub(crate) async fn check(
             .filter(|bytes| bytes.len() == size_of::<Sha1>())
             .ok_or_else(|| Refusal::bad(text))
     };
-    let found =
-        uploads::with_sha1(&library, assets.iter().map(sha1).collect::<Result<_, _>>()?).await?;
+    let found = uploads::with_sha1(
+        library.phones(),
+        assets.iter().map(sha1).collect::<Result<_, _>>()?,
+    )
+    .await?;
     kinfolio_library::delivered::record(
         library.core(),
         Some(user.sender.id),
@@ -193,7 +196,8 @@ pub(crate) async fn statistics(State(library): State<Library>, user: User) -> An
     let mut total = 0;
     let mut videos = 0;
     loop {
-        let (page, _) = uploads::list(&library, user.sender.id, total, 10 * PAGE_MAX).await?;
+        let (page, _) =
+            uploads::list(library.phones(), user.sender.id, total, 10 * PAGE_MAX).await?;
         if page.is_empty() {
             return Ok(Json(
                 json!({ "images": total - videos, "videos": videos, "total": total }),
@@ -230,7 +234,13 @@ pub(crate) async fn search(
     let size = search.size.unwrap_or(250).clamp(1, PAGE_MAX);
     let (photos, all) = match search.visibility.as_deref() {
         None | Some("" | "timeline") => {
-            uploads::list(&library, sender.id, (page - 1).saturating_mul(size), size).await?
+            uploads::list(
+                library.phones(),
+                sender.id,
+                (page - 1).saturating_mul(size),
+                size,
+            )
+            .await?
         }
         Some(_) => (Vec::new(), 0),
     };
@@ -335,7 +345,7 @@ pub(crate) async fn update(
         ..PhotoChange::default()
     };
     if change != PhotoChange::default()
-        && uploads::describe(&library, user.sender, vec![photo.id], change)
+        && uploads::describe(library.phones(), user.sender, vec![photo.id], change)
             .await?
             .is_empty()
     {

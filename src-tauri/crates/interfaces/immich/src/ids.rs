@@ -42,7 +42,7 @@ pub(crate) async fn assets(
         bytes.resize(UNCHANGED_BYTES, 0);
         bytes
     };
-    let found = uploads::with_sha1(library, ids.iter().map(beginning).collect()).await?;
+    let found = uploads::with_sha1(library.phones(), ids.iter().map(beginning).collect()).await?;
     let exact = |(id, found): (&String, Vec<Hashed>)| {
         found
             .into_iter()

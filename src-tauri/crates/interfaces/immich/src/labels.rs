@@ -107,7 +107,8 @@ pub(crate) async fn create_album(
     Json(new): Json<NewAlbum>,
 ) -> Result<(StatusCode, Json<Value>), Refusal> {
     let owner = account::about(&library, user.sender);
-    let id = ids::of_name(&uploads::make_album(&library, user.sender, &new.album_name).await?);
+    let id =
+        ids::of_name(&uploads::make_album(library.phones(), user.sender, &new.album_name).await?);
     add(
         &library,
         user.sender,
@@ -133,7 +134,7 @@ pub(crate) async fn create_tags(
     user.sender.expect(Scope::Add)?;
     let mut made = Vec::new();
     for tag in new.tags {
-        let id = ids::of_name(&uploads::make_label(&library, LabelKind::Tags, &tag).await?);
+        let id = ids::of_name(&uploads::make_label(library.phones(), LabelKind::Tags, &tag).await?);
         let name = tag.rsplit('/').next();
         made.push(json!({ "id": id, "name": name, "value": tag, "createdAt": ids::time(0), "updatedAt": ids::time(0) }));
     }
@@ -195,7 +196,7 @@ async fn add(
             ..PhotoChange::default()
         }
     };
-    let changed = uploads::describe(library, sender, lacking, change).await?;
+    let changed = uploads::describe(library.phones(), sender, lacking, change).await?;
     let results = found.iter().zip(assets).map(|(found, id)| {
         let error = match found {
             Some((photo, _)) if changed.contains(&photo.id) => {

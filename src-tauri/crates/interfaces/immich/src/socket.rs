@@ -42,7 +42,7 @@ pub(crate) async fn open(
         let closing = library.core().tasks().closing();
         tokio::select! {
             ended = talk(socket) => tracing::debug!(?ended, "the websocket of an Immich app has ended"),
-            _ = closing.run_until_cancelled(phones::wait_until_allowed(&library, false)) => {}
+            _ = closing.run_until_cancelled(phones::wait_until_allowed(library.phones(), false)) => {}
         }
     }))
 }

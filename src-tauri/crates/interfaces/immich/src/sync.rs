@@ -1,7 +1,7 @@
 //! The stream of changes, from which the app learns what is backed up. A position is a height of the ledger, and the
 //! ledger records which one the app has confirmed. So it can continue at any device.
 //!
-//! The app has one list both for what it need not send and for what it may delete. `library/phones/app_list.rs` decides
+//! The app has one list both for what it need not send and for what it may delete. `phones/app_list.rs` decides
 //! which photos are on it, and when the app gets `SyncResetV1` to read it again. Hidden photos are not listed, so a
 //! newly installed app sends them with each backup. A photo that the household has from elsewhere is sent once more,
 //! and is not added twice.
@@ -60,7 +60,7 @@ pub(crate) async fn stream(
     Json(wanted): Json<Wanted>,
 ) -> Result<Response, Refusal> {
     if wanted.reset == Some(true) {
-        uploads::set_synced(&library, sender.id, session, 0).await?;
+        uploads::set_synced(library.phones(), sender.id, session, 0).await?;
     }
     let is_wanted = |(name, _): &(&str, &str)| wanted.types.iter().any(|one| one == name);
     let app = AppSession {
@@ -68,10 +68,10 @@ pub(crate) async fn stream(
         number: session,
     };
     if ASSETS.iter().any(is_wanted) {
-        if app.needs_reset(&library).await? {
+        if app.needs_reset(library.phones()).await? {
             return Ok(answer(line(RESET, 0, &json!({})).into()));
         }
-        app.note_safe_photos(&library).await?;
+        app.note_safe_photos(library.phones()).await?;
     }
     let user = account::about(&library, sender);
     let mut first: String = USERS
@@ -108,8 +108,8 @@ pub(crate) async fn stream(
                 let Some((kind, since)) = next else {
                     return Ok::<_, LibraryError>(None);
                 };
-                let page = uploads::changes(&library, sender.id, since).await?;
-                let page = app.prepare(&library, page).await?;
+                let page = uploads::changes(library.phones(), sender.id, since).await?;
+                let page = app.prepare(library.phones(), page).await?;
                 Ok(Some((
                     asset_lines(kind, sender.id, since, &page) + &member_lines(&albums, &page),
                     page.more.then_some((kind, page.height)),
@@ -173,7 +173,7 @@ pub(crate) async fn confirm(
             sender: user.sender.id,
             number: user.session,
         };
-        app.confirm_reset(&library).await?;
+        app.confirm_reset(library.phones()).await?;
         return Ok(StatusCode::NO_CONTENT);
     }
     let of_assets = positions.filter(|(kind, _)| ASSETS.iter().any(|(_, known)| kind == known));
@@ -181,7 +181,7 @@ pub(crate) async fn confirm(
         .filter_map(|(_, height)| height.parse().ok())
         .max()
     {
-        uploads::set_synced(&library, user.sender.id, user.session, height).await?;
+        uploads::set_synced(library.phones(), user.sender.id, user.session, height).await?;
     }
     Ok(StatusCode::NO_CONTENT)
 }
@@ -190,6 +190,6 @@ pub(crate) async fn reset(
     State(library): State<Library>,
     user: User,
 ) -> Result<StatusCode, Refusal> {
-    uploads::set_synced(&library, user.sender.id, user.session, 0).await?;
+    uploads::set_synced(library.phones(), user.sender.id, user.session, 0).await?;
     Ok(StatusCode::NO_CONTENT)
 }

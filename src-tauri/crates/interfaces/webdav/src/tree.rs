@@ -47,7 +47,7 @@ fn parts(path: &DavPath) -> FsResult<Vec<&str>> {
 
 impl Tree {
     fn inbox(&self) -> Inbox {
-        Inbox::of(&self.shared.library, self.sender)
+        Inbox::of(self.shared.library.phones(), self.sender)
     }
 
     /// Sets the time of a file in the inbox. Other paths stay as they are.

@@ -43,8 +43,8 @@ pub(super) fn without_different_documents(
     photos: Vec<PhotoFile>,
 ) -> Result<Vec<Vec<PhotoFile>>> {
     let tidy = library.tidy();
-    let subjects = tidy
-        .findings()
+    let subjects = library
+        .recognizer()
         .subjects(&Vec::from_iter(photos.iter().map(|photo| photo.id)))?;
     let has_documents = subjects.iter().any(|(_, look)| look.is_some())
         || photos

@@ -443,11 +443,11 @@ impl Uploader {
             name.rsplit_once('.')
                 .map_or(name.as_str(), |(stem, _)| stem)
         );
-        let mut playable = videos::playable(&self.library, photo.id).await?;
+        let mut playable = videos::playable(self.library.videos(), photo.id).await?;
         if let Playable::Converting(conversion) = playable {
             // Players can jump only in the finished file.
             conversion.stream()?.try_for_each(async |_| Ok(())).await?;
-            playable = videos::playable(&self.library, photo.id).await?;
+            playable = videos::playable(self.library.videos(), photo.id).await?;
         }
         let Playable::Ready { file, .. } = playable else {
             return Err(Failure::Photo("its conversion was stopped".to_owned()));

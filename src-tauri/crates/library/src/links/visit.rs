@@ -13,7 +13,7 @@ use kinfolio_catalog::{
 use kinfolio_common::limits::{GUEST_FILE_BYTES_MAX, GUEST_UPLOADS_MAX, LINK_BYTES_MAX};
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::reading::selection::Selection;
-use kinfolio_core::services::ByteStream;
+use kinfolio_core::stores::ByteStream;
 use kinfolio_environment::PerProcess;
 use kinfolio_export::{DownloadPermit, Exporter, Purpose};
 use kinfolio_formats::sniff::sniff;

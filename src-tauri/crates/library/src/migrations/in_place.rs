@@ -19,7 +19,6 @@ use kinfolio_common::platform::path_from_bytes;
 use kinfolio_core::error::{IoContext, Result};
 use kinfolio_core::folder::files::AppendLog;
 use kinfolio_core::folder::layout::Layout;
-use kinfolio_core::lifecycle::location;
 use kinfolio_core::stores::in_place::journal::{
     self, StoredFile, StoredFolder, StoredRecord, path_bytes,
 };
@@ -51,14 +50,6 @@ pub(crate) fn connected_paths(layout: &Layout) -> Result<HashMap<FileHash, PathB
         Some(records) => Ok(journal::connected_paths_of(records)),
         None => journal::connected_paths(layout),
     }
-}
-
-/// Checks that the old list has no file inside the library's folder, which a move would take along.
-pub(crate) fn expect_movable(layout: &Layout) -> Result<()> {
-    let Some(records) = unconverted(layout)? else {
-        return Ok(());
-    };
-    location::expect_outside(layout, journal::connected_paths_of(records).into_values())
 }
 
 /// The records of the old log in today's form. `None` if there is none, or if the new log has taken its place.

@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 use tokio::sync::watch;
 
-use crate::services::KnownBackup;
+use crate::known_backup::KnownBackup;
 use copy_counts::CopyCounts;
 use download_progress::DownloadProgress;
 use suspects::SuspectCopies;

@@ -4,7 +4,8 @@
 //! files of photos ([`stores`]) and the background work ([`tasks`]). Features ask questions through [`reading`], and
 //! submit edits through [`writing`].
 //!
-//! The core knows no feature. What features need from each other is declared as traits in [`services`].
+//! The core knows no feature. It declares what it has to ask two of them: [`known_backup::KnownBackup`] and
+//! [`reading::query::Findings`].
 
 pub mod backup_name;
 pub mod copies;
@@ -12,6 +13,7 @@ pub mod error;
 pub mod event;
 pub mod folder;
 pub mod household;
+pub mod known_backup;
 pub mod lifecycle;
 pub mod messages;
 pub mod outgoing;
@@ -20,8 +22,6 @@ mod payload;
 pub mod pending;
 pub mod projection;
 pub mod reading;
-pub mod replacement;
-pub mod services;
 pub mod stores;
 pub mod tasks;
 pub mod unseen;
@@ -40,10 +40,10 @@ use event::{Event, Listener};
 use folder::Folder;
 use folder::device_settings::DeviceSettings;
 use folder::layout::Layout;
+use known_backup::NoBackup;
 use lifecycle::opening::Locked;
 use projection::Projection;
 use projection::rebuilding::Reporter;
-use services::NoBackup;
 use stores::Stores;
 use tasks::Tasks;
 use tasks::power::Power;

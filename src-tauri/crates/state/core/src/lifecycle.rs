@@ -1,6 +1,4 @@
-//! The life of a library's folder: creating it ([`founding`]), opening it ([`opening`]), and moving it to another disk
-//! ([`location`]).
+//! The life of a library's folder: creating it ([`founding`]) and opening it ([`opening`]).
 
 pub mod founding;
-pub mod location;
 pub mod opening;

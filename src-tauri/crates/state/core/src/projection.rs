@@ -25,7 +25,7 @@ use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
 use crate::error::{LibraryError, Result};
-use crate::services::KnownBackup;
+use crate::known_backup::KnownBackup;
 use catching_up::CatchingUp;
 use progress::Followed;
 

@@ -4,12 +4,18 @@
 pub mod claims;
 pub mod in_place;
 
+use std::io;
 use std::sync::Arc;
 
+use bytes::Bytes;
+use futures_util::stream::BoxStream;
 use kinfolio_stores::{ConvertedVideos, OriginalStore, PreviewStore};
 
 use claims::Claims;
 use in_place::InPlace;
+
+/// The bytes of a file, piece by piece.
+pub type ByteStream = BoxStream<'static, io::Result<Bytes>>;
 
 /// The files of photos on this device.
 pub struct Stores {

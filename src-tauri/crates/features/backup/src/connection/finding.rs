@@ -18,7 +18,7 @@ use kinfolio_backup_branches::as_store_error;
 use kinfolio_backup_store::{Address, BackupStore, BackupStoreError};
 use kinfolio_common::files;
 use kinfolio_core::error::{LibraryError, Result};
-use kinfolio_core::services::KnownBackup;
+use kinfolio_core::known_backup::KnownBackup;
 use kinfolio_environment::threads::block_in_place;
 
 use super::BackupConnection;

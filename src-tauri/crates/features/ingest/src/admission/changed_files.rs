@@ -12,13 +12,13 @@
 //! A change that names the id of an earlier version applies to the photo. Undoing a value that a person has set does
 //! not bring back a value that the file got in between.
 
+use crate::replacement::Relation;
 use kinfolio_catalog::{
     FileChange, FileHash, FileValues, LibraryEdit, PhotoAdded, PhotoChange, PictureEdit, View,
     version,
 };
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::earlier_values::Past;
-use kinfolio_core::replacement::Relation;
 use kinfolio_formats::names::escaped_path;
 use kinfolio_ingest_pipeline::{Prepared, SourceFile};
 use kinfolio_messages::Message;

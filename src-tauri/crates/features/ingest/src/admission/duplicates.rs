@@ -12,9 +12,9 @@ use std::collections::{HashMap, HashSet};
 use std::path::Path;
 use std::sync::OnceLock;
 
+use crate::replacement::Relation;
 use kinfolio_catalog::{Drawing, FileHash, Kind, Metadata, PhotoFile, Picture, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::replacement::Relation;
 use kinfolio_core::stores::in_place::key_of;
 use kinfolio_ingest_pipeline::{Duplicates, KnownFile, Prepared, Presence, Refusal};
 use parking_lot::Mutex;

@@ -10,13 +10,13 @@
 
 use std::path::Path;
 
+use crate::replacement::{Content, Relation};
 use kinfolio_catalog::{
     Contents, FileHash, FileValues, LibraryEdit, PhotoChange, PhotoFile, View, version,
 };
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::earlier_values::Past;
 use kinfolio_core::reading::labels::may_be_shared;
-use kinfolio_core::replacement::{Content, Relation};
 use kinfolio_core::writing::submit::edit_context;
 use kinfolio_formats::Described;
 use kinfolio_formats::xmp::packed;

@@ -7,14 +7,14 @@
 //! The check runs on a blocking thread, but the backup is read asynchronously. [`with_current`] connects the two.
 
 use std::cell::RefCell;
-use std::sync::Arc;
 
 use jiff::Timestamp;
+use kinfolio_backup::Backup;
+use kinfolio_backup::Presence;
 use kinfolio_catalog::{FileHash, View};
 use kinfolio_core::copies::copy_counts;
 use kinfolio_core::copies::safety::{Absent, Copies, CopyHolders, CopyLocation, Safety};
 use kinfolio_core::error::Result;
-use kinfolio_core::services::{BackupCopies, Presence};
 use kinfolio_environment::{now_ms, threads};
 use kinfolio_messages::Message;
 use tokio::sync::{mpsc, oneshot};
@@ -37,7 +37,7 @@ pub(super) struct CurrentCopies {
 /// Looks for the backup, runs `work` on a blocking thread, and answers that thread's queries until it ends.
 pub(super) async fn with_current(
     ingest: Ingest,
-    backup: Arc<dyn BackupCopies>,
+    backup: Backup,
     work: impl FnOnce(&CurrentCopies) + Send + 'static,
 ) {
     let closing = ingest.tasks().closing();

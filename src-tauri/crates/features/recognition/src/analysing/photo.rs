@@ -11,6 +11,7 @@ use kinfolio_core::error::{Code, Result};
 use kinfolio_core::stores::Stores;
 use kinfolio_environment::now_ms;
 use kinfolio_pixels::preview;
+use kinfolio_replication::reading;
 use kinfolio_stores::PreviewSize;
 use kinfolio_vision::{Findings, Job, ModelId, Models, VisionError};
 
@@ -30,9 +31,7 @@ pub(super) async fn analyse(
     job: Job,
     photo: FileHash,
 ) -> Result<bool> {
-    let preview = recognizer
-        .files
-        .available_preview(photo, PreviewSize::Large);
+    let preview = reading::available_preview(&recognizer.replication, photo, PreviewSize::Large);
     let jpeg = match preview.await {
         Ok(jpeg) => jpeg,
         Err(error) if matches!(error.code(), Code::DiskFull | Code::Unavailable) => {

@@ -1,18 +1,9 @@
-//! Decides what the status line says, for the app and for `kinfolio status`.
-//!
-//! Its first sentence always says whether any photo is at risk. At most one concern follows, the most urgent one.
-//! Normal life is no warning: a PC that is off and a backup disk in a drawer become one only when photos have waited
-//! for days.
+//! The status line with its advice, as the crate `status` has decided it.
 
-mod concerns;
-mod risks;
 mod sentences;
 
 use serde::{Deserialize, Serialize};
 
-use crate::ledger::LedgerStatus;
-use concerns::Concern;
-pub use risks::{Remedy, Risk, RiskKind};
 pub use sentences::{Advice, AdviceId, Sentence, SentenceId};
 
 /// How urgent a status is.
@@ -49,101 +40,46 @@ pub struct Summary {
     pub tells_risk: bool,
 }
 
-impl Summary {
-    /// Decides from all other fields of the status.
-    pub fn of(status: &LedgerStatus) -> Self {
-        let mut summary = Self::of_photos(status);
-        if status.power.keeps_awake {
-            summary.sentences.push(SentenceId::KeepingAwake.into());
-        }
-        summary
-    }
-
-    fn of_photos(status: &LedgerStatus) -> Self {
-        let risks = risks::of(status);
-        let worst = risks.first();
-        let has_lost = worst.is_some_and(|risk| risk.kind == RiskKind::Lost);
-        let urgent = concerns::fault(status)
-            .or_else(|| concerns::catching_up(status))
-            .or_else(|| concerns::damage(status))
-            .or_else(|| concerns::before_risks(status).filter(|_| !has_lost));
-        let asks = urgent
-            .as_ref()
-            .is_some_and(|one| one.tone >= Tone::Warning || one.verdict.is_some());
-        if let Some(risk) = worst.filter(|_| !asks) {
-            let work = urgent.or_else(|| concerns::progress(status));
-            let sentences = [risk.sentence.clone()]
-                .into_iter()
-                .chain(work.map(|one| one.sentence))
-                .chain((risk.advice.id == AdviceId::Metered).then(|| SentenceId::Metered.into()));
-            return Self {
-                tone: risk.tone,
-                sentences: sentences.collect(),
-                advice: Some(risk.advice.clone()),
-                tells_risk: true,
-                risks,
-            };
-        }
-        let concern = urgent
-            .or_else(|| concerns::progress(status))
-            .or_else(|| concerns::at_rest(status));
-        Self::about(status, concern, risks)
-    }
-
-    /// The summary that leaves the details of the risks to their own list.
-    fn about(status: &LedgerStatus, concern: Option<Concern>, risks: Vec<Risk>) -> Self {
-        let verdict = match (concern.as_ref().and_then(|one| one.verdict), risks.first()) {
-            (Some(verdict), _) if verdict != SentenceId::NotSafe => verdict,
-            (_, Some(risk)) if risk.kind == RiskKind::Lost => SentenceId::Unsure,
-            (Some(_), _) | (_, Some(_)) => SentenceId::NotSafe,
-            (None, None) => without_risk(status, concern.as_ref()),
-        };
-        let least = if verdict == SentenceId::Counting {
-            Tone::Waiting
-        } else {
-            Tone::Good
-        };
-        // Work that ends a risk is no warning, but nothing makes lost photos less urgent.
-        let lost = risks.first().filter(|risk| risk.kind == RiskKind::Lost);
-        let least = lost.map_or(least, |risk| risk.tone);
-        let tone = concern.as_ref().map_or(least, |one| one.tone.max(least));
-        let (sentence, advice) = concern.map(|one| (one.sentence, one.advice)).unzip();
-        // "All changes saved" says nothing beside another sentence, and there is no photo to speak of.
-        let first = Some(verdict).filter(|id| *id != SentenceId::Empty || sentence.is_none());
-        let progress = concerns::progress(status).filter(|_| verdict == SentenceId::InBackup);
-        let away = status
-            .safety
-            .and_then(|safety| safety.folders_away)
-            .filter(|_| tone == Tone::Good);
-        let sentences = first.map(Sentence::from).into_iter().chain(sentence);
-        Self {
-            tone: progress.as_ref().map_or(tone, |one| one.tone.max(tone)),
-            sentences: sentences
-                .chain(progress.map(|one| one.sentence))
-                .chain(away.map(|count| SentenceId::FoldersAway.counting(count)))
-                .collect(),
-            advice: advice.flatten(),
-            tells_risk: false,
-            risks,
-        }
-    }
+/// Photos that are not safe.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct Risk {
+    /// Which photos.
+    pub kind: RiskKind,
+    /// `waiting` while a copy is being made, or new photos wait for a PC or disk that is away.
+    pub tone: Tone,
+    /// How many they are, and where.
+    pub sentence: Sentence,
+    /// What gives them a second copy.
+    pub advice: Advice,
+    /// Whether that copy is being made now.
+    pub copying: bool,
+    /// What to do with the backup, if that helps.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub remedy: Option<Remedy>,
 }
 
-/// The first sentence if no photo is known to be at risk.
-fn without_risk(status: &LedgerStatus, concern: Option<&Concern>) -> SentenceId {
-    let has_backup = status
-        .bucket
-        .as_ref()
-        .is_some_and(|bucket| !bucket.on_library_disk);
-    match status.safety {
-        None => SentenceId::Counting,
-        Some(safety) if safety.photos == 0 => SentenceId::Empty,
-        Some(_) if status.in_place_backed_up > Some(0) => SentenceId::InFolders,
-        // Without a concern, the backup is known to have everything.
-        Some(_) if has_backup && concern.is_none() => SentenceId::BackedUp,
-        Some(_) => SentenceId::Safe,
-    }
+/// What is wrong with the photos of a risk. `is:` with this value finds them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+#[serde(rename_all = "kebab-case")]
+pub enum RiskKind {
+    /// They have no copy.
+    Lost,
+    /// They have no second copy.
+    OnlyCopy,
 }
 
-#[cfg(test)]
-mod tests;
+/// What to do with the backup.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+#[serde(rename_all = "snake_case")]
+pub enum Remedy {
+    /// There is none yet.
+    SetUp,
+    /// It is on the disk of the photos, or may be.
+    Move,
+    /// It has a problem.
+    Show,
+}

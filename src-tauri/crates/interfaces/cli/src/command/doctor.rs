@@ -4,8 +4,8 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Args;
+use kinfolio_doctor::{self as doctor, Finding};
 use kinfolio_library::LibraryError;
-use kinfolio_library::doctor::{self, Finding};
 use serde::Serialize;
 
 use crate::failure::Result;

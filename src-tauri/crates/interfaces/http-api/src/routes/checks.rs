@@ -3,7 +3,6 @@
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
 use std::path::Path;
-use std::sync::Arc;
 
 use axum::Json;
 use axum::body::Body;
@@ -38,7 +37,7 @@ pub(crate) async fn start_check(
         .collect::<Result<_, _>>()?;
     // A new device could call a file safe whose purge it has not replayed yet, and the card would be formatted.
     library.core().projection().catching_up.expect_done()?;
-    let backup = Arc::new(library.backup().clone());
+    let backup = library.backup().clone();
     Ok(Json(check::start(library.ingest(), backup, paths).into()))
 }
 

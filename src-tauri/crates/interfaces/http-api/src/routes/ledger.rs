@@ -31,7 +31,7 @@ const LIMIT_MAX: u32 = 100_000;
     responses((status = 200, body = LedgerStatus))
 ))]
 pub(crate) async fn status(State(library): State<Library>) -> Result<Json<LedgerStatus>, Problem> {
-    Ok(Json(LedgerStatus::new(&ledger::status(&library).await?)))
+    Ok(Json(kinfolio_status::of(&library).await?))
 }
 
 /// Lists blocks, lowest first

@@ -33,7 +33,7 @@ const LINKED_MAX: usize = 8;
 
 /// The household's name first, and no loopback addresses, unless its devices have no others.
 fn addresses(library: &Library) -> Vec<PhoneAddress> {
-    let mut all = phones::addresses(library);
+    let mut all = phones::addresses(library.phones());
     let port = all
         .iter()
         .find(|(_, address)| !address.ip().is_loopback())
@@ -80,7 +80,7 @@ pub(crate) async fn list_phones(State(library): State<Library>) -> Result<Json<P
         })
     };
     let left_out = phones::inbox::left_out(library.core()).await?;
-    let trouble = phones::listening(&library).and_then(Result::err);
+    let trouble = phones::listening(library.phones()).and_then(Result::err);
     Ok(Json(Phones {
         left_out_count: left_out.count(),
         left_out: Rejected::first_of(&left_out),
@@ -89,7 +89,7 @@ pub(crate) async fn list_phones(State(library): State<Library>) -> Result<Json<P
         trouble: trouble.as_ref().map(ToString::to_string),
         trouble_said: trouble.as_ref().map(Into::into),
         addresses: addresses(&library),
-        phones: phones::list(&library)?
+        phones: phones::list(library.phones())?
             .into_iter()
             .map(body)
             .collect::<Result<_, _>>()?,
@@ -129,7 +129,7 @@ pub(crate) async fn allow_phones(
 /// The listener follows the switch in a moment, if this process has one.
 async fn wait_for_listener(library: &Library, is_open: bool) {
     for _ in 0..20 {
-        if phones::listening(library).is_some() == is_open {
+        if phones::listening(library.phones()).is_some() == is_open {
             return;
         }
         tokio::time::sleep(Duration::from_millis(50)).await;
@@ -180,7 +180,7 @@ pub(crate) async fn connect_phone(
 }
 
 fn sender(library: &Library, caller: &Caller) -> Result<Sender, PhoneError> {
-    Sender::of(library, caller.grant().ok_or(PhoneError::Scope)?)
+    Sender::of(library.phones(), caller.grant().ok_or(PhoneError::Scope)?)
 }
 
 /// Says which phone this token is, and where it can upload
@@ -202,7 +202,7 @@ pub(crate) async fn this_phone(
         .as_ref()
         .map(|token| [(header::SET_COOKIE, cookie::write_phone(&library, token))]);
     let phone = ThisPhone {
-        name: sender(&library, &caller)?.name(&library),
+        name: sender(&library, &caller)?.name(library.phones()),
         household: household::status(library.core()).household,
         addresses: addresses(&library),
         family_token,
@@ -230,7 +230,7 @@ pub(crate) async fn known_photos(
     )
     .await?;
     Ok(Json(KnownPhotos {
-        known: uploads::are_known(&library, body.ids).await?,
+        known: uploads::are_known(library.phones(), body.ids).await?,
     }))
 }
 
@@ -247,7 +247,7 @@ pub(crate) async fn safe_photos(
     Extension(caller): Extension<Caller>,
     extract::Json(body): extract::Json<PhotoIds>,
 ) -> Result<Json<SafePhotos>, Problem> {
-    let found = uploads::states(&library, sender(&library, &caller)?.id, body.ids).await?;
+    let found = uploads::states(library.phones(), sender(&library, &caller)?.id, body.ids).await?;
     let states = found.iter().map(|(state, _)| *state);
     Ok(Json(SafePhotos {
         safe: states
@@ -270,7 +270,7 @@ pub(crate) async fn own_safety(
     State(library): State<Library>,
     Extension(caller): Extension<Caller>,
 ) -> Result<Json<OwnSafety>, Problem> {
-    let sent = uploads::safety(&library, sender(&library, &caller)?.id).await?;
+    let sent = uploads::safety(library.phones(), sender(&library, &caller)?.id).await?;
     Ok(Json(OwnSafety {
         safe: sent.safe,
         waiting: sent.waiting,
@@ -293,7 +293,7 @@ pub(crate) async fn own_uploads(
 ) -> Result<Json<OwnUploads>, Problem> {
     let limit = bounded(params.limit, LIMIT_DEFAULT, SEARCH_LIMIT_MAX)?;
     let (page, total) = uploads::list(
-        &library,
+        library.phones(),
         sender(&library, &caller)?.id,
         params.from as usize,
         limit,

@@ -158,7 +158,7 @@ pub(crate) async fn history(
     let names = Names::new(at.value.devices);
     let mut entries = Vec::new();
     for entry in &at.value.what {
-        let phone = phones::name_in_history(&library, &id, entry);
+        let phone = phones::name_in_history(library.phones(), &id, entry);
         entries.push(HistoryItem::new(entry, entries.last(), &names, phone));
     }
     Ok(Json(History {

@@ -98,11 +98,11 @@ pub(crate) async fn add_street_map(
         Some(path) => {
             let detail = "only the machine that holds the library can name a path: send the file as the body";
             caller.expect_local(Elsewhere::new(detail))?;
-            streets::copy(&library, &name, &absolute(&path)?).await?;
+            streets::copy(library.streets(), &name, &absolute(&path)?).await?;
         }
         None => {
             streets::add(
-                &library,
+                library.streets(),
                 &name,
                 body.into_data_stream().map_err(std::io::Error::other),
             )
@@ -124,7 +124,7 @@ pub(crate) async fn remove_street_map(
     State(library): State<Library>,
     Segment(name): Segment<String>,
 ) -> Result<StatusCode, Problem> {
-    streets::remove(&library, &name).await?;
+    streets::remove(library.streets(), &name).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -149,7 +149,7 @@ pub(crate) async fn street_tile(
     Segments((name, zoom, x, y)): Segments<(String, u8, u32, u32)>,
 ) -> Result<Response, Problem> {
     Ok(tile_response(
-        streets::tile(&library, &name, zoom, x, y).await?,
+        streets::tile(library.streets(), &name, zoom, x, y).await?,
     ))
 }
 
@@ -217,7 +217,7 @@ pub(crate) async fn street_server(
     State(library): State<Library>,
     Extension(caller): Extension<Caller>,
 ) -> Result<Json<StreetServer>, Problem> {
-    let mut server = server::describe(&library).await?;
+    let mut server = server::describe(library.streets()).await?;
     if !caller.is_admin() {
         // The query of an address can have a key.
         server
@@ -243,10 +243,10 @@ pub(crate) async fn change_street_server(
     let StreetServerChange { agreed, address } = body;
     let address = match address {
         Some(address) => address,
-        None => Some(server::describe(&library).await?.address),
+        None => Some(server::describe(library.streets()).await?.address),
     };
     Ok(Json(
-        server::choose(&library, Choice { agreed, address })
+        server::choose(library.streets(), Choice { agreed, address })
             .await?
             .into(),
     ))
@@ -274,5 +274,7 @@ pub(crate) async fn served_tile(
     State(library): State<Library>,
     Segments((zoom, x, y)): Segments<(u8, u32, u32)>,
 ) -> Result<Response, Problem> {
-    Ok(tile_response(server::tile(&library, zoom, x, y).await?))
+    Ok(tile_response(
+        server::tile(library.streets(), zoom, x, y).await?,
+    ))
 }

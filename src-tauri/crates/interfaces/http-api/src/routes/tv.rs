@@ -123,7 +123,7 @@ pub(crate) async fn tv_photo(
     responses((status = 200, body = TvShows))
 ))]
 pub(crate) async fn tv_shows(State(library): State<Library>) -> Json<TvShows> {
-    let addresses = phones::own_addresses(&library).into_iter();
+    let addresses = phones::own_addresses(library.phones()).into_iter();
     Json(TvShows {
         addresses: addresses
             .map(|address| format!("http://{address}/tv"))

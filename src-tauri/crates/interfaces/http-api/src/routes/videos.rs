@@ -84,7 +84,7 @@ pub(crate) async fn sound(
     State(library): State<Library>,
     Segment(id): Segment<FileHash>,
 ) -> Result<Json<VideoSound>, Problem> {
-    let sound = match videos::sound(&library, id).await? {
+    let sound = match videos::sound(library.videos(), id).await? {
         None => SoundKind::None,
         Some(Sound::Common) => SoundKind::Common,
         Some(Sound::Rare) => SoundKind::Rare,
@@ -107,11 +107,11 @@ pub(crate) async fn prepare(
     State(library): State<Library>,
     Segment(id): Segment<FileHash>,
 ) -> Result<Json<Prepared>, Problem> {
-    let (state, progress) = match videos::playable(&library, id).await? {
+    let (state, progress) = match videos::playable(library.videos(), id).await? {
         Playable::Ready { .. } => (VideoState::Ready, None),
         Playable::Converting(conversion) => (
             VideoState::Converting,
-            videos::progress(&library, id, &conversion).await?,
+            videos::progress(library.videos(), id, &conversion).await?,
         ),
     };
     Ok(Json(Prepared { state, progress }))
@@ -155,7 +155,7 @@ pub async fn converted_for_guests(
     if headers
         .get(header::RANGE)
         .is_some_and(|range| range == "bytes=0-1")
-        && let Playable::Converting(conversion) = videos::playable(library, id).await?
+        && let Playable::Converting(conversion) = videos::playable(library.videos(), id).await?
     {
         conversion.ended().await;
     }
@@ -167,7 +167,7 @@ async fn converted(
     id: FileHash,
     headers: &HeaderMap,
 ) -> Result<Response, Problem> {
-    let (file, size, duration) = match videos::playable(library, id).await? {
+    let (file, size, duration) = match videos::playable(library.videos(), id).await? {
         Playable::Ready {
             file,
             size,

@@ -2,12 +2,10 @@
 //! crates name some entries themselves, such as `blobs`, `thumbs`, `identity` and `backup.json`.
 //!
 //! These names are a stored format, so some keep older words, such as `bucket` for the backup and `thumbs` for
-//! previews. Nothing here writes to the disk, except `Layout::set_aside`.
+//! previews. Nothing here writes to the disk.
 
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
-
-use kinfolio_common::files;
 
 use crate::error::{Code, FeatureError, LibraryError, Result};
 use crate::folder::permissions::FolderError;
@@ -93,9 +91,9 @@ paths! {
     /// Exists while this folder is being set up for a device that joins a household.
     pub(crate) joining = "joining";
     /// Exists if the library has moved, and contains the path of its new folder.
-    pub(crate) moved_to = "moved-to";
+    pub moved_to = "moved-to";
     /// Exists while a library is being moved into this folder, and names its device.
-    pub(crate) moving = "moving";
+    pub moving = "moving";
     /// Exists while this folder is being restored from the household's backup.
     pub restoring = "restoring";
     /// The backup that this device was restored from, and how many epochs it listed then.
@@ -200,27 +198,6 @@ impl Layout {
     /// `originals`.
     pub fn downloaded(&self, what: &str) -> PathBuf {
         self.root.join("thumbs").join(format!("gathered-{what}"))
-    }
-
-    /// Renames the folder of a closed library to `NAME-until-DATE-TIME`, and creates an empty folder for a new library
-    /// in its place. Returns the new path of the old library.
-    ///
-    /// # Errors
-    /// The folder cannot be renamed.
-    pub(crate) fn set_aside(&self) -> Result<PathBuf> {
-        let failed = |source| LibraryError::io("rename", &self.root, source);
-        let root = std::fs::canonicalize(&self.root).map_err(failed)?;
-        let mut aside = root.clone().into_os_string();
-        aside.push(
-            kinfolio_environment::now()
-                .to_zoned(jiff::tz::TimeZone::system())
-                .strftime("-until-%Y-%m-%d-%H%M%S")
-                .to_string(),
-        );
-        files::rename(&root, &aside)
-            .and_then(|()| std::fs::create_dir(&root))
-            .map_err(failed)?;
-        Ok(aside.into())
     }
 }
 

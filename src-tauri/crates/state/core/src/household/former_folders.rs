@@ -23,7 +23,7 @@ use parking_lot::Mutex;
 
 use crate::Core;
 use crate::error::Result;
-use crate::services::RestoreMode;
+use crate::known_backup::RestoreMode;
 use crate::stores::in_place::{Asked, Folder, Sought};
 
 /// A folder of a device, with the files that the ledger places in it.

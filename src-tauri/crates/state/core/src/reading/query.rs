@@ -13,6 +13,7 @@
 //! [exactly](Query::exactly), unless it begins with [`AS_SHOWN`].
 
 mod as_shown;
+mod findings;
 mod overviews;
 
 use std::sync::Arc;
@@ -27,12 +28,12 @@ use kinfolio_search::{Query, Recognised, folded};
 use crate::copies::safety;
 use crate::error::{LibraryError, Result};
 use crate::household::settings::{self, settings};
-use crate::services::Findings;
 use crate::{Core, messages};
 pub(super) use as_shown::split_as_shown;
 use as_shown::zone_of;
 
 pub use as_shown::{AS_SHOWN, parse_zone};
+pub use findings::Findings;
 pub use kinfolio_search::map::ZOOM_MAX;
 pub use kinfolio_search::{
     Alternative, Cluster, Facets, Meaning, Periods, Phrase, PlaceNode, QueryError, Sort, Understood,

@@ -107,14 +107,16 @@ impl From<SentenceId> for Sentence {
 }
 
 impl SentenceId {
-    pub(super) fn counting(self, count: u64) -> Sentence {
+    /// The sentence with this number.
+    pub fn counting(self, count: u64) -> Sentence {
         Sentence {
             count: Some(count),
             ..self.into()
         }
     }
 
-    pub(super) fn naming(self, name: &str) -> Sentence {
+    /// The sentence about the device, disk or folder with this name.
+    pub fn naming(self, name: &str) -> Sentence {
         Sentence {
             name: Some(name.to_owned()),
             ..self.into()
@@ -201,7 +203,8 @@ impl From<AdviceId> for Advice {
 }
 
 impl AdviceId {
-    pub(super) fn naming(self, name: &str) -> Advice {
+    /// The advice about the device, disk or folder with this name.
+    pub fn naming(self, name: &str) -> Advice {
         Advice {
             name: Some(name.to_owned()),
             ..self.into()

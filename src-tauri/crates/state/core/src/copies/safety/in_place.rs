@@ -14,7 +14,7 @@ use kinfolio_node::DeviceId;
 
 use super::{Copies, CopyHolders, SharedDisk};
 use crate::error::Result;
-use crate::services::KnownBackup;
+use crate::known_backup::KnownBackup;
 use crate::stores::in_place::{Location, Status};
 use crate::unseen::is_overdue;
 
