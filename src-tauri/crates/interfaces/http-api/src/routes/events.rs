@@ -1,4 +1,5 @@
-//! Event stream (SSE).
+//! The stream of events (SSE). It begins with the changes that a returning client has missed, goes on with what happens,
+//! and ends with the client's credentials.
 
 use std::convert::Infallible;
 use std::future::ready;
@@ -15,6 +16,8 @@ use kinfolio_http_access::Caller;
 use kinfolio_library::PHOTOS_NAMED_MAX;
 use kinfolio_library::{CoreEvent, Event, Library, change_feed};
 use serde::Deserialize;
+use tokio::sync::broadcast::Receiver;
+use tokio::time::sleep;
 use tokio_stream::wrappers::BroadcastStream;
 
 use crate::App;
@@ -56,91 +59,101 @@ pub(crate) async fn stream(
     Query(params): Query<EventsParams>,
     headers: HeaderMap,
 ) -> Sse<impl Stream<Item = Result<sse::Event, Infallible>>> {
-    let last = headers
-        .get("last-event-id")
-        .and_then(|id| id.to_str().ok()?.parse().ok());
-    // A stream outlasts a key to the hidden photos, so that does not count here.
+    let last_id = headers.get("last-event-id");
+    let last_id = last_id.and_then(|id| id.to_str().ok()?.parse().ok());
+    // A stream outlasts a key to the hidden photos, so that key does not count here.
     let library = if app.is_for_commands {
         app.library.with_hidden()
     } else {
         app.library.clone()
     };
-    let shown = library.clone();
-    let is_local = caller.is_local();
-    let is_admin = caller.is_admin();
-    // Before the replay, so that nothing falls between the two.
-    let events = BroadcastStream::new(library.events());
-    let since = last.or(params.since);
-    let mut announced = library.core().projection().height();
-    let first = since
-        .is_none()
-        .then(|| sse::Event::default().id(announced.to_string()));
-    let replayed = stream::iter(first).chain(replay(library.clone(), since));
-    let live = events
-        .map(move |event| {
-            // After missed events, the client reads everything again.
-            event.unwrap_or_else(|_| {
-                Event::Core(CoreEvent::Photos {
-                    height: library.core().projection().height(),
-                    ids: None,
-                })
-            })
-        })
-        .filter(move |event| ready(is_local || !matches!(event, Event::Export(_))))
-        .map(move |event| match event {
-            // The event of its photos follows it, so only the blocks before it are complete.
-            Event::Core(CoreEvent::Block { height, .. }) => {
-                let complete =
-                    std::mem::replace(&mut announced, height).min(height.saturating_sub(1));
-                encoded(&event, &shown, is_admin).id(complete.to_string())
-            }
-            _ => encoded(&event, &shown, is_admin),
-        });
-    let library = app.library.clone();
-    let watched = caller.clone();
-    let ended = async move {
-        while watched.is_valid(&library) && !library.core().tasks().closing().is_cancelled() {
-            let _ = tokio::time::timeout(
-                CHECK_INTERVAL,
-                library.core().tasks().closing().cancelled_owned(),
-            )
-            .await;
-        }
+    let listener = Listener { library, caller };
+
+    // The subscription comes before the replay, so that no change falls between the two.
+    let subscription = listener.library.events();
+    let height = listener.library.core().projection().height();
+    let beginning = match last_id.or(params.since) {
+        Some(since) => listener.clone().replay(since).boxed(),
+        // This event has only an id, from which the client can continue if it loses the connection at once.
+        None => stream::iter([sse::Event::default().id(height.to_string())]).boxed(),
     };
-    let events = replayed
-        .chain(live)
-        .take_while(move |_| ready(caller.is_valid(&app.library)));
+    let events = beginning.chain(listener.clone().live(subscription, height));
+
+    // A revoked token gets no further event, and its stream also ends if nothing happens.
+    let ended = listener.clone().ended();
+    let events = events.take_while(move |_| ready(listener.is_allowed()));
     Sse::new(events.map(Ok).take_until(ended)).keep_alive(KeepAlive::default())
 }
 
-/// The changes after a height, a page at a time.
-fn replay(library: Library, since: Option<u64>) -> impl Stream<Item = sse::Event> {
-    stream::unfold((library, since), async |(library, since)| {
-        let Ok(page) = change_feed::since(library.core(), since?, PHOTOS_NAMED_MAX).await else {
-            let height = library.core().projection().height();
-            let ids = None;
-            return Some((
-                encoded(
-                    &Event::Core(CoreEvent::Photos { height, ids }),
-                    &library,
-                    false,
-                ),
-                (library, None),
-            ));
-        };
-        let height = page.height;
-        let ids = Some(page.ids);
-        let event = encoded(
-            &Event::Core(CoreEvent::Photos { height, ids }),
-            &library,
-            false,
-        )
-        .id(height.to_string());
-        Some((event, (library, page.more.then_some(height))))
-    })
+/// The client of one stream.
+#[derive(Clone)]
+struct Listener {
+    /// The library as the client may see it.
+    library: Library,
+    caller: Caller,
 }
 
-fn encoded(event: &Event, library: &Library, is_admin: bool) -> sse::Event {
-    let (name, value) = named(event, library, is_admin);
-    sse::Event::default().event(name).data(value.to_string())
+impl Listener {
+    /// The changes of photos after a height, with one event for each page of them.
+    fn replay(self, since: u64) -> impl Stream<Item = sse::Event> {
+        stream::unfold((self, Some(since)), async |(listener, since)| {
+            let page = change_feed::since(listener.library.core(), since?, PHOTOS_NAMED_MAX).await;
+            let (event, next) = match page {
+                Ok(page) => {
+                    let height = page.height;
+                    let ids = Some(page.ids);
+                    let event = listener.encode(&Event::Core(CoreEvent::Photos { height, ids }));
+                    (event.id(height.to_string()), page.more.then_some(height))
+                }
+                Err(_) => (listener.encode(&listener.anything_changed()), None),
+            };
+            Some((event, (listener, next)))
+        })
+    }
+
+    /// The events of a subscription that began at this height.
+    fn live(self, subscription: Receiver<Event>, began_at: u64) -> impl Stream<Item = sse::Event> {
+        let mut last_block = began_at;
+        BroadcastStream::new(subscription).filter_map(move |received| {
+            // A client that is too slow has missed events.
+            let event = received.unwrap_or_else(|_| self.anything_changed());
+            ready(match event {
+                // An export names paths on the library's machine.
+                Event::Export(_) if !self.caller.is_local() => None,
+                // The event about a block's photos follows this one, so only the blocks before it are complete.
+                Event::Core(CoreEvent::Block { height, .. }) => {
+                    let complete = last_block.min(height.saturating_sub(1));
+                    last_block = height;
+                    Some(self.encode(&event).id(complete.to_string()))
+                }
+                _ => Some(self.encode(&event)),
+            })
+        })
+    }
+
+    /// The event after which a client reads everything again.
+    fn anything_changed(&self) -> Event {
+        let height = self.library.core().projection().height();
+        Event::Core(CoreEvent::Photos { height, ids: None })
+    }
+
+    fn encode(&self, event: &Event) -> sse::Event {
+        let (name, value) = named(event, &self.library, self.caller.is_admin());
+        sse::Event::default().event(name).data(value.to_string())
+    }
+
+    fn is_allowed(&self) -> bool {
+        self.caller.is_valid(&self.library)
+    }
+
+    /// Waits until the client's credentials have ended, or the library closes.
+    async fn ended(self) {
+        let revoked = async {
+            while self.is_allowed() {
+                sleep(CHECK_INTERVAL).await;
+            }
+        };
+        let closing = self.library.core().tasks().closing();
+        closing.run_until_cancelled(revoked).await;
+    }
 }

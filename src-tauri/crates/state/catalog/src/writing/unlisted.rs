@@ -1,4 +1,8 @@
-//! Keeps the tables of the files that a timeline may leave out up to date, see [`crate::unlisted`].
+//! Keeps the tables of the files that a timeline may leave out up to date. [`crate::unlisted`] has the rules.
+//!
+//! A file's entry does not follow from its own row alone. It also depends on the other files of its photo, on its
+//! versions, and on files with the same picture. So an update first collects the files that a change may reach, and then
+//! works out the whole photo of each one again.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +19,7 @@ use crate::whole_photos::ReadWholePhotos;
 use crate::working::Working;
 use crate::{CatalogError, tables};
 
-/// The tables within one transaction.
+/// The tables within one transaction. [`crate::tables`] describes each of them.
 pub(super) struct Unlisted<'t> {
     entries: Table<'t, Id, &'static [u8]>,
     hidden: Table<'t, Id, ()>,
@@ -43,6 +47,7 @@ impl<'t> Unlisted<'t> {
         Ok(self.hidden.get(&id.0)?.is_some())
     }
 
+    /// Replaces or removes the entry of a file, together with its share in the counts.
     fn put(&mut self, id: &FileHash, now: Option<Entry>) -> Result<(), CatalogError> {
         let before = Entry::read(&self.entries, id)?;
         if before == now {
@@ -65,6 +70,7 @@ impl<'t> Unlisted<'t> {
         Ok(())
     }
 
+    /// Adds an entry to the counts of its day and its labels, or takes it out with `-1`.
     fn count(&mut self, entry: &Entry, by: i64) -> Result<(), CatalogError> {
         if let Some(day) = entry.day {
             tables::adjust(&mut self.days, (day, entry.apart as u8, entry.is_part), by)?;
@@ -80,92 +86,139 @@ impl<'t> Unlisted<'t> {
     }
 }
 
+/// The hash of a picture's data. Files that differ only in their tags have the same one.
+type Picture = [u8; 16];
+
+/// Whether each picture is hidden, as far as that was looked up in this update.
+type KnownPictures = BTreeMap<Picture, bool>;
+
 impl Tables<'_> {
     /// Updates the tables after these files and their grouping were stored.
     pub(super) fn follow_visibility(
         &mut self,
         changed: &BTreeMap<FileHash, Box<Working>>,
     ) -> Result<(), CatalogError> {
-        let mut open = std::mem::take(&mut self.unlisted.regrouped);
-        let has_hidden = self.unlisted.hidden.iter()?.next().is_some();
-        let mut pictures = BTreeSet::new();
+        let mut waiting = std::mem::take(&mut self.unlisted.regrouped);
         for (id, photo) in changed {
-            let own = photo.now.annotations.visibility();
-            if Apart::of(own, &photo.now).is_some()
-                || self.unlisted.entries.get(&id.0)?.is_some()
-                || photo.now.version.current.is_some()
-            {
-                open.insert(*id);
-            }
-            let hiding = |row: &PhotoRow| {
-                let versions = row.lineage.versions.len();
-                (
-                    row.annotations.visibility().hidden,
-                    row.telling_picture(),
-                    versions,
-                )
-            };
-            if (has_hidden || own.hidden)
-                && photo.before.as_ref().map(hiding) != Some(hiding(&photo.now))
-            {
-                for row in photo.before.iter().chain([&photo.now]) {
-                    pictures.extend(self.pictures_of(row)?);
-                }
-                open.extend(photo.now.lineage.versions.first());
+            if self.may_have_entry(id, &photo.now)? {
+                waiting.insert(*id);
             }
         }
-        for picture in pictures {
-            let copies = files_with_picture(&self.pictures, picture, usize::MAX)?;
-            if copies.len() > 1 {
-                open.extend(copies);
-            }
-        }
-        let mut known = BTreeMap::new();
-        while let Some(id) = open.pop_first() {
-            let mut files = Vec::new();
-            let mut visibility = Visibility::default();
-            for file in self.files_of_photo(&self.current(&id)?)? {
-                let row = self.file(&file)?.ok_or(CatalogError::Row("parts"))?;
-                visibility.hidden |= row.annotations.visibility().hidden;
-                visibility.archived |= row.annotations.visibility().archived;
-                for picture in self.pictures_of(&row)? {
-                    visibility.hidden |= self.is_picture_hidden(picture, &mut known)?;
-                }
-                files.push((file, row));
-            }
-            for (file, row) in files {
-                open.remove(&file);
-                let entry = Entry::new(visibility, self.head(&file)?.is_some(), &row);
-                self.unlisted.put(&file, entry)?;
-                for version in row.lineage.versions.iter().filter(|one| **one != file) {
-                    open.remove(version);
-                    self.unlisted.put(version, Entry::of_version(visibility))?;
-                }
+        waiting.extend(self.reached_by_hiding(changed)?);
+
+        let mut known = KnownPictures::new();
+        while let Some(id) = waiting.pop_first() {
+            for updated in self.update_whole_photo(&id, &mut known)? {
+                waiting.remove(&updated);
             }
         }
         Ok(())
     }
 
-    /// Whether somebody has hidden a photo of which any version has this picture. `known` has the earlier answers.
+    /// Whether a changed file has an entry, or may need one. This is false for most files, so that a tag on many photos
+    /// looks up none of their parts. A replaced version needs an entry if the photo that replaced it is hidden.
+    fn may_have_entry(&self, id: &FileHash, row: &PhotoRow) -> Result<bool, CatalogError> {
+        Ok(Apart::of(row.annotations.visibility(), row).is_some()
+            || self.unlisted.entries.get(&id.0)?.is_some()
+            || row.version.current.is_some())
+    }
+
+    /// The files that these changes may hide or show, although their own rows may be unchanged. For example, hiding a
+    /// photo also hides its earlier versions, and its copy in the trash.
+    fn reached_by_hiding(
+        &self,
+        changed: &BTreeMap<FileHash, Box<Working>>,
+    ) -> Result<BTreeSet<FileHash>, CatalogError> {
+        let has_hidden_files = self.unlisted.hidden.iter()?.next().is_some();
+        let mut reached = BTreeSet::new();
+        let mut pictures = BTreeSet::new();
+        for photo in changed.values() {
+            let is_anything_hidden = has_hidden_files || photo.now.annotations.visibility().hidden;
+            if !is_anything_hidden || !affects_hiding(photo) {
+                continue;
+            }
+            for row in photo.before.iter().chain([&photo.now]) {
+                pictures.extend(self.pictures_of(row)?);
+            }
+            // One version leads to all others.
+            reached.extend(photo.now.lineage.versions.first());
+        }
+        for picture in pictures {
+            reached.extend(self.files_sharing(picture)?);
+        }
+        Ok(reached)
+    }
+
+    /// Writes the entries for the whole photo that contains this file: for its parts, and for all their versions.
+    /// Returns these files.
+    fn update_whole_photo(
+        &mut self,
+        id: &FileHash,
+        known: &mut KnownPictures,
+    ) -> Result<Vec<FileHash>, CatalogError> {
+        let mut files = Vec::new();
+        let mut visibility = Visibility::default();
+        for file in self.files_of_photo(&self.current(id)?)? {
+            let row = self.file(&file)?.ok_or(CatalogError::Row("parts"))?;
+            // What is set for one file counts for all, so the video of a hidden Live Photo is hidden too.
+            let own = row.annotations.visibility();
+            visibility.hidden |= own.hidden;
+            visibility.archived |= own.archived;
+            for picture in self.pictures_of(&row)? {
+                visibility.hidden |= self.is_picture_hidden(picture, known)?;
+            }
+            files.push((file, row));
+        }
+
+        let mut updated = Vec::new();
+        for (file, row) in files {
+            let is_part = self.head(&file)?.is_some();
+            self.unlisted
+                .put(&file, Entry::new(visibility, is_part, &row))?;
+            updated.push(file);
+            for version in row.lineage.versions.iter().filter(|one| **one != file) {
+                self.unlisted.put(version, Entry::of_version(visibility))?;
+                updated.push(*version);
+            }
+        }
+        Ok(updated)
+    }
+
+    /// Whether several files have this picture, and somebody has hidden the photo of one of them.
     fn is_picture_hidden(
         &self,
-        picture: [u8; 16],
-        known: &mut BTreeMap<[u8; 16], bool>,
+        picture: Picture,
+        known: &mut KnownPictures,
     ) -> Result<bool, CatalogError> {
         if let Some(is_hidden) = known.get(&picture) {
             return Ok(*is_hidden);
         }
         let mut is_hidden = false;
-        let copies = files_with_picture(&self.pictures, picture, usize::MAX)?;
-        // The caller has read the only file that most pictures have.
-        for copy in copies.iter().filter(|_| copies.len() > 1) {
-            let is_telling = self
-                .file(copy)?
-                .is_some_and(|row| row.telling_picture().is_some());
-            let shown = self.file(&self.current(copy)?)?;
+        for file in self.files_sharing(picture)? {
+            let row = self.file(&file)?;
+            let is_telling = row.is_some_and(|row| row.telling_picture().is_some());
+            // People hide the version that they see, which may have replaced this file.
+            let shown = self.file(&self.current(&file)?)?;
             is_hidden |= is_telling && shown.is_some_and(|row| row.annotations.visibility().hidden);
         }
         known.insert(picture, is_hidden);
         Ok(is_hidden)
     }
+
+    /// The files with this picture, if there are several. Most pictures have only the file that the caller has read.
+    fn files_sharing(&self, picture: Picture) -> Result<Vec<FileHash>, CatalogError> {
+        let files = files_with_picture(&self.pictures, picture, usize::MAX)?;
+        Ok(if files.len() > 1 { files } else { Vec::new() })
+    }
+}
+
+/// Whether the file is new, was hidden or shown, has got its picture, or has gained or lost a version.
+fn affects_hiding(photo: &Working) -> bool {
+    let Some(before) = &photo.before else {
+        return true;
+    };
+    let now = &photo.now;
+    before.annotations.visibility().hidden != now.annotations.visibility().hidden
+        || before.telling_picture() != now.telling_picture()
+        || before.lineage.versions.len() != now.lineage.versions.len()
 }

@@ -1,4 +1,9 @@
-//! The tables that record which files belong together.
+//! Stores which files belong together. [`crate::whole_photos`] decides that, through the two traits that this module
+//! implements.
+//!
+//! Take a Live Photo. Its picture and its video have the same id in their metadata, which is a *clue*. The video is a
+//! *part* of the picture, and the picture is the video's *head*. Both directions are stored, so that either file leads
+//! to the other with one lookup.
 
 use std::collections::BTreeSet;
 
@@ -12,11 +17,17 @@ use crate::tables::adjust;
 use crate::whole_photos::{ReadWholePhotos, WriteWholePhotos, found, parts};
 use crate::{CatalogError, tables};
 
+/// The tables within one transaction.
 pub(super) struct WholePhotoTables<'t> {
+    /// The key of a clue, with each file that has it.
     clues: Table<'t, (u64, Id), ()>,
+    /// The head of each part. A part that is never shown on its own, and has found no head, is its own head.
     heads: Table<'t, Id, Id>,
+    /// A head, with each of its other parts.
     parts: Table<'t, (Id, Id), ()>,
+    /// How many of each day's files are parts. Readers subtract these, so that a Live Photo counts once.
     days: Table<'t, Day, u64>,
+    /// The same for each tag, album and person.
     labels: Table<'t, (u8, &'static str), u64>,
 }
 
@@ -31,6 +42,7 @@ impl<'t> WholePhotoTables<'t> {
         })
     }
 
+    /// Applies the changes in the numbers of parts.
     pub(super) fn count(&mut self, parts: Counts) -> Result<(), CatalogError> {
         for (day, by) in parts.days {
             adjust(&mut self.days, day, by)?;
@@ -52,11 +64,8 @@ impl ReadWholePhotos for Tables<'_> {
     }
 
     fn head(&self, id: &FileHash) -> Result<Option<FileHash>, CatalogError> {
-        Ok(self
-            .whole_photos
-            .heads
-            .get(&id.0)?
-            .map(|head| FileHash(*head.value())))
+        let head = self.whole_photos.heads.get(&id.0)?;
+        Ok(head.map(|head| FileHash(*head.value())))
     }
 
     fn parts(&self, id: &FileHash) -> Result<Vec<FileHash>, CatalogError> {
@@ -70,7 +79,7 @@ impl WriteWholePhotos for Tables<'_> {
             self.whole_photos.clues.insert((key, &id.0), ())?;
         } else {
             self.whole_photos.clues.remove((key, &id.0))?;
-        };
+        }
         Ok(())
     }
 
@@ -80,7 +89,9 @@ impl WriteWholePhotos for Tables<'_> {
         before: Option<FileHash>,
         now: Option<FileHash>,
     ) -> Result<(), CatalogError> {
+        // The file takes the visibility of its new photo, and its former photo may have been hidden only through it.
         self.unlisted.regrouped.extend(before.iter().chain([id]));
+        // A file that is its own head is not its own part.
         if let Some(head) = before.filter(|head| head != id) {
             self.whole_photos.parts.remove((&head.0, &id.0))?;
         }

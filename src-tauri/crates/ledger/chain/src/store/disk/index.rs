@@ -1,8 +1,7 @@
-//! The index of a closed segment: the positions of its blocks, and the state of the chain at its
-//! end.
+//! The index of a closed segment. With it, a device starts without reading and checking that segment's blocks again.
 //!
-//! It is derived from the segment. A missing or damaged index, or one of another version, is
-//! created again.
+//! It has the positions of the blocks, and all that a replay of the log knows at the segment's end. Nothing is lost with
+//! it: an index that is missing, damaged or of another version is made again from the segment.
 
 use std::path::Path;
 
@@ -18,43 +17,56 @@ use crate::store::replay::Replay;
 use crate::store::{MissingVotes, Recovered};
 use crate::wire::{Reader, WireError, Writer};
 
+/// The version of the encoding. A change needs no migration, because the index is made again.
 const VERSION: u32 = 2;
 
+/// An encoded position has an offset and a length of four bytes each.
+const POSITION_BYTES: usize = 8;
+
+/// What a replay has learned from the log, up to the end of one segment.
 pub(super) struct Index {
+    /// The segment's number.
     segment: u32,
+    /// The height of the segment's first block.
     first_height: Height,
-    places: Vec<FramePosition>,
+    /// Where each block lies in the segment, from that height on without a gap.
+    positions: Vec<FramePosition>,
+    /// The chain after the segment's last block. `None` as long as the log has no block.
     state: Option<ChainState>,
+    /// This device's latest incarnation in the log.
     incarnation: Option<Incarnation>,
+    /// Which of this device's own votes the log lacks. Its votes themselves are not needed, because a segment is closed
+    /// only when all its heights are decided.
     missing_votes: MissingVotes,
 }
 
 impl Index {
     /// The index of the segment that `replay` has just finished.
     pub(super) fn of(replay: &Replay, segment: u32, blocks: &BlockReader) -> Self {
-        let places = blocks.places_of(segment);
+        let positions = blocks.places_of(segment);
         let state = replay.known.state.clone();
-        let next = state.as_ref().map_or(0, |state| state.height() + 1);
-        let first_height = next - places.len() as u64;
+        let next_height = state.as_ref().map_or(0, |state| state.height() + 1);
+        let first_height = next_height - positions.len() as u64;
         Self {
             segment,
             first_height,
-            places,
+            positions,
             state,
             incarnation: replay.known.incarnation,
             missing_votes: replay.known.missing_votes.clone(),
         }
     }
 
-    /// Publishes the blocks and continues from the snapshot.
+    /// Tells `blocks` where the segment's blocks are, and returns a replay that is ready for the next segment.
     pub(super) fn resume(self, blocks: &BlockReader) -> Replay {
-        for (height, place) in (self.first_height..).zip(&self.places) {
-            blocks.publish(height, *place);
+        for (height, position) in (self.first_height..).zip(&self.positions) {
+            blocks.publish(height, *position);
         }
         let known = Recovered {
             state: self.state,
             incarnation: self.incarnation,
             missing_votes: self.missing_votes,
+            // A segment is sealed before it is closed.
             sealed: true,
             ..Recovered::default()
         };
@@ -85,22 +97,27 @@ impl Index {
             return None;
         }
         let index = Self::decode(Bytes::copy_from_slice(body)).ok()?;
-        let end = |place: &FramePosition| u64::from(place.offset) + u64::from(place.length);
-        let fits = index.segment == segment
-            && index.first_height == first_height
-            && index.places.iter().all(|place| end(place) <= length);
-        fits.then_some(index)
+        // An intact index can belong to another segment, for example if somebody has put back old files of the ledger.
+        let is_of_segment = index.segment == segment && index.first_height == first_height;
+        (is_of_segment && index.ends_within(length)).then_some(index)
     }
 
+    /// Whether all blocks lie in a segment of this many bytes.
+    fn ends_within(&self, length: u64) -> bool {
+        let mut positions = self.positions.iter();
+        positions.all(|position| u64::from(position.offset) + u64::from(position.length) <= length)
+    }
+
+    /// The version, and then the fields. A byte before an optional field says whether it follows.
     fn encode(&self) -> Vec<u8> {
         let mut to = Writer::new();
         to.u32(VERSION);
         to.u32(self.segment);
         to.u64(self.first_height);
-        to.len(self.places.len());
-        for place in &self.places {
-            to.u32(place.offset);
-            to.u32(place.length);
+        to.len(self.positions.len());
+        for position in &self.positions {
+            to.u32(position.offset);
+            to.u32(position.length);
         }
         to.u8(self.incarnation.is_some().into());
         if let Some(incarnation) = self.incarnation {
@@ -117,6 +134,7 @@ impl Index {
         to.finish()
     }
 
+    /// The texts name each field in the error if it cannot be read.
     fn decode(bytes: Bytes) -> Result<Self, WireError> {
         let mut from = Reader::new(bytes);
         let version = from.u32("an index's version")?;
@@ -128,12 +146,12 @@ impl Index {
         }
         let segment = from.u32("an index's segment")?;
         let first_height = from.u64("an index's first height")?;
-        let count = from.len("an index's blocks", u32::MAX as usize, 8)?;
-        let mut places = Vec::with_capacity(count);
+        let count = from.len("an index's blocks", u32::MAX as usize, POSITION_BYTES)?;
+        let mut positions = Vec::with_capacity(count);
         for _ in 0..count {
             let offset = from.u32("a block's place")?;
             let length = from.u32("a block's length")?;
-            places.push(FramePosition {
+            positions.push(FramePosition {
                 segment,
                 offset,
                 length,
@@ -156,7 +174,7 @@ impl Index {
         Ok(Self {
             segment,
             first_height,
-            places,
+            positions,
             state,
             incarnation,
             missing_votes,
