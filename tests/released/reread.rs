@@ -1,10 +1,11 @@
-//! Photos whose dates an earlier release has misread get better ones, once.
+//! Photos whose dates and details an earlier release has misread get better ones, once.
 
 use harness::house;
 use harness::library::Household;
 use serde_json::{Value, json};
+use sha2::{Digest, Sha256};
 
-use crate::situation::{Situation, id_of};
+use crate::situation::{Situation, Visit, id_of};
 
 /// File names with dates that version 0.1 read wrongly: as noon, and as a day in 2096.
 const MESSAGE: &str = "IMG-20190721-WA0001.jpg";
@@ -144,4 +145,45 @@ fn a_caption_that_is_read_later_and_then_removed_is_not_exported() {
         let bytes = std::fs::read(file.path()).unwrap();
         assert!(!String::from_utf8_lossy(&bytes).contains(text), "{name}");
     }
+}
+
+#[test]
+fn a_link_sends_no_original_with_an_unread_value_that_a_person_has_replaced_or_removed() {
+    let pc = Situation("unread_details_0_4").updated("library");
+    let node = pc.serve();
+    house::advance(house::seconds(35));
+    for name in ["typed.jpg", "removed.jpg", "film.mp4", "windows.jpg"] {
+        pc.json(["edit", name, "--add-album", "Farm"]);
+    }
+    let address = "https://photos.example.org";
+    pc.run(["household", "--public-address", address])
+        .succeeded();
+    let wanted = json!({ "album": "Farm", "expires": "7d", "originals": true });
+    let link = node
+        .client()
+        .send("POST", "/api/v1/links", &wanted)
+        .is(201)
+        .json();
+    let (_, secret) = link["url"].as_str().unwrap().split_once('#').unwrap();
+    let visit = Visit::begin(&node, secret).unwrap();
+    let download = |name: &str| {
+        let path = format!("photos/{}?version=download", id_of(&pc, name));
+        visit.get(&path).is(200).body
+    };
+
+    for (name, text) in [
+        ("typed.jpg", "From the file"),
+        ("removed.jpg", "With the tractor"),
+        ("film.mp4", "secret"),
+    ] {
+        let bytes = download(name);
+        assert!(!String::from_utf8_lossy(&bytes).contains(text), "{name}");
+        assert_ne!(
+            hex::encode(Sha256::digest(bytes)),
+            id_of(&pc, name),
+            "{name}"
+        );
+    }
+    let untouched = hex::encode(Sha256::digest(download("windows.jpg")));
+    assert_eq!(untouched, id_of(&pc, "windows.jpg"));
 }

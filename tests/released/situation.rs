@@ -4,6 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use harness::http::{Answer, Client};
 use harness::library::{Household, Node, ran};
 use harness::tools::project;
 use serde_json::{Value, json};
@@ -54,18 +55,40 @@ impl Situation {
 
     /// The photos that a visitor gets with the link of this album. `None` if the link is refused.
     pub fn visited(self, node: &Node, album: &str) -> Option<Vec<Value>> {
-        let secret = json!({ "secret": self.json("json")["links"][album] });
-        let visit = node.stranger().send("POST", "/api/v1/visits", &secret);
+        let visit = Visit::begin(node, self.json("json")["links"][album].as_str()?)?;
+        let shown = visit.get("photos").is(200).json();
+        Some(shown["photos"].as_array().unwrap().clone())
+    }
+}
+
+/// Somebody who has opened a link.
+pub struct Visit {
+    client: Client,
+    link: String,
+    cookie: String,
+}
+
+impl Visit {
+    /// `None` if the link is refused.
+    pub fn begin(node: &Node, secret: &str) -> Option<Self> {
+        let client = node.stranger();
+        let visit = client.send("POST", "/api/v1/visits", &json!({ "secret": secret }));
         if visit.status != 200 {
             return None;
         }
-        let id = visit.json()["link"]["id"].as_str().unwrap().to_owned();
         let cookie = visit.header("set-cookie").split(';').next().unwrap();
-        let path = format!("/api/v1/visits/{id}/photos");
-        let shown = node
-            .stranger()
-            .ask("GET", &path, &[("cookie", cookie)], b"");
-        Some(shown.is(200).json()["photos"].as_array().unwrap().clone())
+        Some(Self {
+            client,
+            link: visit.json()["link"]["id"].as_str().unwrap().to_owned(),
+            cookie: cookie.to_owned(),
+        })
+    }
+
+    /// Asks for a path below the link.
+    pub fn get(&self, path: &str) -> Answer {
+        let path = format!("/api/v1/visits/{}/{path}", self.link);
+        self.client
+            .ask("GET", &path, &[("cookie", &self.cookie)], b"")
     }
 }
 

@@ -1,7 +1,9 @@
 //! Turns a published photo into the record from which previews and copies are made for other people.
 
 use kinfolio_catalog::narrowing::has_nothing_removed;
-use kinfolio_catalog::{FileHash, PhotoChange, PhotoFile, PublishedPhoto, View, version};
+use kinfolio_catalog::{
+    FileHash, PhotoChange, PhotoFile, PublishedPhoto, READING_REVISION, View, version,
+};
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::earlier_values::Past;
@@ -67,10 +69,8 @@ impl Shown {
         {
             return Ok(false);
         }
-        // The ledger has a sidecar's caption and position. The file may have others, which the family has never seen.
-        let has_sidecar = view
-            .added(&left.file)?
-            .is_some_and(|added| added.into_values().has_sidecar);
+        let added = view.added(&left.file)?;
+        let past = Past::of(view, &now.id)?;
         // Only the file tells whether a removed tag was inside it, or a caption that a later reading has found.
         let lacks_tag = |tags: &[String]| tags.iter().any(|tag| !now.tags.contains(tag));
         let is_lost = |found: &PhotoChange| {
@@ -78,7 +78,18 @@ impl Shown {
                 || found.title.iter().any(|title| *title != now.title)
                 || lacks_tag(&found.add_tags)
         };
-        if has_sidecar || Past::of(view, &now.id)?.values_from_files().any(is_lost) {
+        // An earlier release may have overlooked what a person has replaced or removed. For example, 0.4 read no JPEG
+        // comment, so the ledger does not know that a typed caption has replaced one.
+        let is_edit = |by: &PhotoChange| {
+            by.caption.is_some() || by.title.is_some() || lacks_tag(&by.add_tags)
+        };
+        let may_have_overlooked = added
+            .as_ref()
+            .is_some_and(|added| added.metadata.revision < READING_REVISION)
+            && past.was_set_by_hand(is_edit);
+        // The ledger has a sidecar's caption and position. The file may have others, which the family has never seen.
+        let has_sidecar = added.is_some_and(|added| added.into_values().has_sidecar);
+        if has_sidecar || may_have_overlooked || past.values_from_files().any(is_lost) {
             let inside = read_own_values(&core.stores().originals, left.file, &self.photo.name);
             return Ok(inside.is_some_and(|inside| {
                 let inside = version::checked(inside);
