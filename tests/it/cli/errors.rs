@@ -34,6 +34,7 @@ const NEVER_SHOWN: [(&str, &[&str]); 6] = [
             "method_not_allowed",
             "month_unknown",
             "no_motion",
+            "not_for_phones",
             "not_in_chain",
             "not_json",
             "not_ready",

@@ -16,7 +16,6 @@ use kinfolio_library::{Library, restore};
 use super::household::qr;
 use crate::extract;
 
-/// The error for requests over the network.
 /// Returns the household's recovery key
 ///
 /// Available only in the app's window and on the library's socket `api.sock`, because the key and the bucket together
