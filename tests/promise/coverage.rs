@@ -71,7 +71,7 @@ const COVERED: &[(Kind, &str)] = &[
     (Kind::Arrive(Way::UploadedZip), "routes/archives.rs"),
     (
         Kind::Arrive(Way::WebDav),
-        "Sender upload_notes phones/inbox.rs",
+        "Sender upload_notes src/inbox.rs",
     ),
     (Kind::Arrive(Way::Program), "Program"),
     (Kind::Arrive(Way::WithoutKey), "PersonWithoutKey"),

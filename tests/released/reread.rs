@@ -152,7 +152,7 @@ fn a_link_sends_no_original_with_an_unread_value_that_a_person_has_replaced_or_r
     let pc = Situation("unread_details_0_4").updated("library");
     let node = pc.serve();
     house::advance(house::seconds(35));
-    for name in ["typed.jpg", "removed.jpg", "film.mp4", "windows.jpg"] {
+    for name in ["typed.jpg", "removed.jpg", "film.mp4", "comment.jpg"] {
         pc.json(["edit", name, "--add-album", "Farm"]);
     }
     let address = "https://photos.example.org";
@@ -184,6 +184,6 @@ fn a_link_sends_no_original_with_an_unread_value_that_a_person_has_replaced_or_r
             "{name}"
         );
     }
-    let untouched = hex::encode(Sha256::digest(download("windows.jpg")));
-    assert_eq!(untouched, id_of(&pc, "windows.jpg"));
+    let untouched = hex::encode(Sha256::digest(download("comment.jpg")));
+    assert_eq!(untouched, id_of(&pc, "comment.jpg"));
 }

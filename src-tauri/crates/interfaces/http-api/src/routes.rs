@@ -93,7 +93,11 @@ macro_rules! api {
     };
     (@routes $($method:ident $path:literal for $audience:ident => $module:ident::$handler:ident,)+) => {
         /// All routes, for the guard.
-        pub const ROUTES: &[Route] = &[$(Route { method: Method::$method, path: $path, audience: audiences::$audience }),+];
+        pub const ROUTES: &[Route] = &[$(Route {
+            method: Method::$method,
+            path: $path,
+            audience: audiences::$audience,
+        }),+];
     };
     (@router $($method:ident $path:literal for $audience:ident => $module:ident::$handler:ident,)+) => {
         router(&[$((MethodFilter::$method, $path, || boxed($module::$handler))),+])

@@ -1,5 +1,5 @@
-//! The stream of events (SSE). It begins with the changes that a returning client has missed, goes on with what happens,
-//! and ends with the client's credentials.
+//! The stream of events (SSE). It begins with the changes that a returning client has missed, goes on with what
+//! happens, and ends with the client's credentials.
 
 use std::convert::Infallible;
 use std::future::ready;

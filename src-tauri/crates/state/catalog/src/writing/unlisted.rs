@@ -1,8 +1,8 @@
 //! Keeps the tables of the files that a timeline may leave out up to date. [`crate::unlisted`] has the rules.
 //!
 //! A file's entry does not follow from its own row alone. It also depends on the other files of its photo, on its
-//! versions, and on files with the same picture. So an update first collects the files that a change may reach, and then
-//! works out the whole photo of each one again.
+//! versions, and on files with the same picture. So an update first collects the files that a change may reach, and
+//! then works out the whole photo of each one again.
 
 use std::collections::{BTreeMap, BTreeSet};
 

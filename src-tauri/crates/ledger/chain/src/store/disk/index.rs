@@ -1,7 +1,7 @@
 //! The index of a closed segment. With it, a device starts without reading and checking that segment's blocks again.
 //!
-//! It has the positions of the blocks, and all that a replay of the log knows at the segment's end. Nothing is lost with
-//! it: an index that is missing, damaged or of another version is made again from the segment.
+//! It has the positions of the blocks, and all that a replay of the log knows at the segment's end. Nothing is lost
+//! with it: an index that is missing, damaged or of another version is made again from the segment.
 
 use std::path::Path;
 

@@ -1,7 +1,7 @@
 //! Finds out whether the system has recorded a write to a file in place whose content has changed.
 //!
-//! `ingest/replacement.rs` needs this to distinguish an edit from damage. A program that saves a photo leaves a trace in the
-//! file's times, whereas a failing disk changes bytes without any write.
+//! `ingest/replacement.rs` needs this to distinguish an edit from damage. A program that saves a photo leaves a trace
+//! in the file's times, whereas a failing disk changes bytes without any write.
 
 use std::path::Path;
 
