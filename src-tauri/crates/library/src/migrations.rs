@@ -52,7 +52,7 @@ const MIGRATIONS: &[Step] = &[
     Step::Ledger(|core| first_edit::write(core).boxed()),
     Step::Ledger(|core| reports::record(core).boxed()),
     Step::Ledger(|core| held_changes::record(core).boxed()),
-    // This position is free of work: `ingest/reread.rs` gives photos the dates in their names.
+    // This empty step keeps the position of the next one. `ingest/reread.rs` dates photos by their names.
     Step::Files(|_| Ok(())),
     Step::Search(|searcher| published_lists::record(searcher).boxed()),
 ];
