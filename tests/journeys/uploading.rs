@@ -85,7 +85,9 @@ fn a_phone_sends_its_photos_although_it_loses_its_connection() -> Result<(), Fai
     click(window, "phones-revoke")?;
     click(window, "phone-revoke-go")?;
     until_gone(window, "phone-card")?;
-    phone.type_into(&phone.wait(&named("phone-files"))?, &chosen[1])?;
+    // The page may have noticed by itself, and then has no button to choose files. Otherwise it does when a person
+    // returns to it.
+    phone.eval("return document.dispatchEvent(new Event('visibilitychange'))")?;
     until_attribute(&phone, &named("phone"), "data-phase", "unknown").map(drop)
 }
 
