@@ -1,6 +1,8 @@
 //! Forwards the library's events to the page as window events named `kinfolio`. The JSON is the same as in
 //! `/api/v1/events`, with the event's name in `type`.
 
+use kinfolio_api_types::event::named;
+use kinfolio_http::StaleEvents;
 use kinfolio_library::{CoreEvent, Event, Library};
 use tauri::{AppHandle, Emitter};
 use tokio::sync::broadcast::error::RecvError;
@@ -24,12 +26,16 @@ pub fn tell_handed(app: &AppHandle) {
 }
 
 /// Forwards events to the page until the library closes.
-pub async fn forward(app: AppHandle, library: Library) {
+pub async fn forward(app: AppHandle, library: Library, stale: &mut StaleEvents) {
     let mut events = library.events();
     let closing = library.core().tasks().closing();
     loop {
         let event = tokio::select! {
             event = events.recv() => event,
+            Some(event) = stale.recv() => {
+                emit(&app, event.named());
+                continue;
+            }
             () = closing.cancelled() => return,
         };
         let event = match event {
@@ -41,16 +47,15 @@ pub async fn forward(app: AppHandle, library: Library) {
             }),
             Err(RecvError::Closed) => return,
         };
-        if let Err(error) = app.emit(NAME, typed(&event, &library)) {
-            tracing::warn!(%error, "an event could not be sent to the window");
-        }
+        emit(&app, named(&event, &library.without_hidden(), true));
     }
 }
 
-fn typed(event: &Event, library: &Library) -> serde_json::Value {
-    let (name, mut body) = kinfolio_api_types::event::named(event, &library.without_hidden(), true);
+fn emit(app: &AppHandle, (name, mut body): (&str, serde_json::Value)) {
     if let Some(fields) = body.as_object_mut() {
         fields.insert("type".to_owned(), name.into());
     }
-    body
+    if let Err(error) = app.emit(NAME, body) {
+        tracing::warn!(%error, "an event could not be sent to the window");
+    }
 }

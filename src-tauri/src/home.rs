@@ -12,8 +12,8 @@ use std::time::Duration;
 use axum::Router;
 use kinfolio_common::files;
 use kinfolio_environment::net::socket;
-use kinfolio_http::Access;
 use kinfolio_http::welcome::{self, Welcome};
+use kinfolio_http::{Access, StaleEvents};
 use kinfolio_http_server::serve;
 use kinfolio_library::layout::Layout;
 use kinfolio_library::rebuilding::{Progress, Rebuilding, Reporter};
@@ -58,6 +58,8 @@ enum Stage {
 struct Open {
     library: Library,
     router: Router,
+    /// Subscribed before the page can ask anything, so that none of its answers goes unwatched.
+    stale: Arc<Mutex<StaleEvents>>,
 }
 
 impl LibraryHost {
@@ -176,7 +178,8 @@ impl LibraryHost {
     /// Opens the library to the page and to the `kinfolio` command.
     fn enter(&self, library: Library) {
         tracing::info!(device = %library.core().device(), "open in a window");
-        let router = kinfolio_http::router(&library.without_hidden(), Access::Local);
+        let (router, stale) = kinfolio_http::for_window(&library);
+        let stale = Arc::new(Mutex::new(stale));
         let for_commands = kinfolio_http::router(&library, Access::Local);
         tokio::spawn(serve_commands(library.clone(), for_commands));
         tokio::spawn(resume_imports(library.clone()));
@@ -184,8 +187,11 @@ impl LibraryHost {
         tokio::spawn(kinfolio_http::phones::serve(library.clone()));
         kinfolio_library::watched::start(library.ingest());
         library.start_backup();
-        self.stage
-            .send_replace(Stage::Open(Box::new(Open { library, router })));
+        self.stage.send_replace(Stage::Open(Box::new(Open {
+            library,
+            router,
+            stale,
+        })));
     }
 
     /// The routes of the library, as soon as it is known whether there is one.
@@ -229,6 +235,14 @@ impl LibraryHost {
     pub fn open_library(&self) -> Option<Library> {
         match &*self.stage.borrow() {
             Stage::Open(open) => Some(open.library.clone()),
+            _ => None,
+        }
+    }
+
+    /// What tells the page that a status is out of date, if the library is open now.
+    pub fn stale_events(&self) -> Option<Arc<Mutex<StaleEvents>>> {
+        match &*self.stage.borrow() {
+            Stage::Open(open) => Some(Arc::clone(&open.stale)),
             _ => None,
         }
     }

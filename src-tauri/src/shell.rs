@@ -188,7 +188,10 @@ async fn start(app: AppHandle, home: Arc<LibraryHost>) {
         .await
         .filter(|library| !library.core().tasks().closing().is_cancelled())
     {
-        events::forward(app.clone(), library).await;
+        if let Some(stale) = home.stale_events() {
+            let mut stale = stale.lock().await;
+            events::forward(app.clone(), library, &mut stale).await;
+        }
     }
 }
 

@@ -48,6 +48,7 @@ describe('a slow library', () => {
     expect(progress.textContent).toContain('Changing photos: 40 %');
     expect(await faults()).toEqual([]);
     delete backend.status.changing;
+    backend.emitStale('/api/v1/ledger');
     await waitFor(() => expect(screen.queryByTestId('change-progress')).toBeNull());
   });
 
@@ -71,6 +72,7 @@ describe('a slow library', () => {
       expect((await screen.findByTestId('indexing')).textContent).toContain('Preparing the search: 25 %');
       const request = (name === 'places' ? backend.placeTree : backend.search).mockClear();
       delete backend.status.indexing;
+      backend.emitStale('/api/v1/ledger');
       await screen.findByTestId(`${name}-empty`);
       await waitFor(() => expect(request).toHaveBeenCalled());
     },

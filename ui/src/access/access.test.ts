@@ -146,11 +146,20 @@ it('a family phone asks before an undo, notices a computer that sleeps, and offe
   expect(app.notices.list[0]?.text).toContain('even if somebody else made it');
   expect(backend.undo).not.toHaveBeenCalled();
 
+  // A computer that sends events is not asked whether it is there.
+  backend.arrivals.thisPhone.mockClear();
+  for (let beat = 0; beat < 6; beat += 1) {
+    backend.emit({ type: 'alive' });
+    await vi.advanceTimersByTimeAsync(10_000);
+  }
+  backend.emit({ type: 'alive' });
+  expect(backend.arrivals.thisPhone).not.toHaveBeenCalled();
+
   // Only the request with a time limit fails.
   backend.arrivals.thisPhone.mockRejectedValueOnce(new BackendError('unreachable', ''));
   backend.ledger.mockReturnValueOnce(new Promise(() => {}));
   await vi.advanceTimersByTimeAsync(15_000);
   expect(screen.getByTestId('phone-other').textContent).toContain('Laptop');
-  await vi.advanceTimersByTimeAsync(10_000);
+  await vi.advanceTimersByTimeAsync(15_000);
   await waitFor(() => expect(screen.queryByTestId('offline-banner')).toBeNull());
 });

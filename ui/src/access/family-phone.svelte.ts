@@ -1,6 +1,7 @@
 /** The app on a family member's phone: which computers it can use, and whether the current one still answers. */
 import type { Backend } from '../backend/backend';
-import type { ThisPhone } from '../backend/types';
+import { isStale } from '../backend/statuses';
+import type { BackendEvent, ThisPhone } from '../backend/types';
 
 /** The page on which the phone adds photos. */
 export const SEND_PAGE = '/phone?send';
@@ -8,8 +9,11 @@ export const SEND_PAGE = '/phone?send';
 /** The steps with which the phone trusts the household's certificate, so that it can keep photos. */
 export const KEEP_PAGE = '/phone?send&keep';
 
-/** A computer that goes to sleep closes no connection, so requests to it would wait for minutes. */
-const ASK_EVERY_MS = 10_000;
+/**
+ * A computer that goes to sleep closes no connection, so requests to it would wait for minutes. One that is awake sends
+ * an event every ten seconds, so the phone asks only after a longer silence.
+ */
+const SILENCE_MAX_MS = 13_000;
 const ANSWER_WITHIN_MS = 10_000;
 
 interface Around {
@@ -23,7 +27,7 @@ export class FamilyPhone {
 
   private readonly backend: Backend;
   private readonly around: Around;
-  private timer: ReturnType<typeof setInterval> | undefined;
+  private timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(backend: Backend, around: Around) {
     this.backend = backend;
@@ -44,12 +48,27 @@ export class FamilyPhone {
 
   async start(): Promise<void> {
     if (this.timer !== undefined) return;
-    this.timer = setInterval(() => document.hidden || void this.ask(), ASK_EVERY_MS);
+    this.awaitSilence();
     await this.ask();
   }
 
+  onEvent(event: BackendEvent): void {
+    if (this.timer === undefined) return;
+    if (event.type !== 'connection') this.awaitSilence();
+    if (isStale(event, '/api/v1/phone')) void this.ask();
+  }
+
   stop(): void {
-    clearInterval(this.timer);
+    clearTimeout(this.timer);
+    this.timer = undefined;
+  }
+
+  private awaitSilence(): void {
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => {
+      this.awaitSilence();
+      if (!document.hidden) void this.ask();
+    }, SILENCE_MAX_MS);
   }
 
   private async ask(): Promise<void> {

@@ -62,6 +62,7 @@ export class App {
         return this.notices.ask(t('invite.asking', { device }), compare);
       },
       (request) => this.connection.may(request),
+      this.connection.statuses,
     );
     this.shell = backend.desktop
       ? new ShellState(backend.desktop.shell, (text) => this.notices.notify(text))

@@ -5,6 +5,7 @@
 import { FamilyPhone } from '../access/family-phone.svelte';
 import { Permissions } from '../access/permissions.svelte';
 import { codeOf, messageOf, BackendError, type Backend } from '../backend/backend';
+import { isStale, Statuses } from '../backend/statuses';
 import type { BackendEvent, Ledger } from '../backend/types';
 import { outdated } from '../design/version';
 import { LedgerState } from '../household/ledger.svelte';
@@ -35,6 +36,7 @@ interface ConnectionHost {
 export class Connection {
   readonly backend: Backend;
   readonly status: LedgerState;
+  readonly statuses = new Statuses();
   readonly phone: FamilyPhone;
   readonly offline = new Offline(() => void this.check());
   /** Whether the caller may send a request. A control that needs one is shown only then. */
@@ -234,6 +236,10 @@ export class Connection {
   }
 
   private onEvent(event: BackendEvent): void {
+    this.phone.onEvent(event);
+    this.statuses.onEvent(event);
+    if (isStale(event, '/api/v1/ledger')) this.status.onStale();
+    if (event.type === 'stale' || event.type === 'alive') return;
     if (event.type === 'block' && this.ledger) {
       this.status.ledger = { ...this.ledger, height: event.height, tip: event.tip };
     }

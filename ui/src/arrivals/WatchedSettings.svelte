@@ -9,20 +9,14 @@
   import Row from '../settings/Row.svelte';
   import Section from '../settings/Section.svelte';
 
-  const { arrivals, desktop } = getConnection().backend;
-
-  const REFRESH_MS = 2000;
+  const { backend, statuses } = getConnection();
+  const { arrivals, desktop } = backend;
 
   const acting = new AsyncAction();
   let folders = $state.raw<readonly WatchedFolder[]>([]);
 
-  onMount(() => {
-    // The page reports it if the library does not answer.
-    const load = async () => (folders = await arrivals.watched().catch(() => folders));
-    const timer = setInterval(() => void load(), REFRESH_MS);
-    void load();
-    return () => clearInterval(timer);
-  });
+  // The page reports it if the library does not answer.
+  onMount(() => statuses.follow(['/api/v1/watched'], async () => (folders = await arrivals.watched())));
 
   function act(change: () => Promise<WatchedFolder[]>) {
     void acting.run(async () => void (folders = await change()), reason);

@@ -1,7 +1,17 @@
 /** The library's server-sent events. */
 import type { BackendEvent } from './types';
 
-const KINDS = ['block', 'import', 'export', 'photos', 'devices', 'recognition', 'changing'] as const;
+const KINDS = [
+  'block',
+  'import',
+  'export',
+  'photos',
+  'devices',
+  'recognition',
+  'changing',
+  'stale',
+  'alive',
+] as const;
 const REOPEN_MS = 3000;
 
 /** Opens the stream, and again whenever it ends. Returns a function that closes it. */
@@ -9,7 +19,7 @@ export function openEvents(listener: (event: BackendEvent) => void): () => void 
   let source: EventSource;
   let reopen: ReturnType<typeof setTimeout> | undefined;
   const connect = () => {
-    source = new EventSource('/api/v1/events');
+    source = new EventSource('/api/v1/events?stale=true');
     for (const type of KINDS) {
       source.addEventListener(type, (message: MessageEvent<string>) => {
         listener({ ...(JSON.parse(message.data) as object), type } as BackendEvent);

@@ -16,6 +16,7 @@ import type {
   Row,
   SaidBody,
   ShorterQuery,
+  StaleEvent,
 } from '../generated/api';
 
 export type * from '../generated/api';
@@ -207,6 +208,10 @@ export type BackendEvent =
   | { type: 'recognition' }
   /** A change of very many photos has begun. The ledger has its progress. */
   | { type: 'changing' }
+  /** A status that was read is out of date. */
+  | ({ type: 'stale' } & StaleEvent)
+  /** Nothing has happened, and the library still answers. */
+  | { type: 'alive' }
   /** The connection for events was lost or is back. */
   | { type: 'connection'; open: boolean };
 

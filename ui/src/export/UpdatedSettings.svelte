@@ -8,20 +8,16 @@
   import Row from '../settings/Row.svelte';
   import Section from '../settings/Section.svelte';
 
-  const { backend } = getConnection();
+  const { backend, statuses } = getConnection();
 
-  const REFRESH_MS = 2000;
   const acting = new AsyncAction();
 
   let folders = $state.raw<readonly UpdatedFolder[]>([]);
 
-  onMount(() => {
-    // The page reports it if the library does not answer.
-    const load = async () => (folders = await backend.updatedFolders().catch(() => folders));
-    const timer = setInterval(() => void load(), REFRESH_MS);
-    void load();
-    return () => clearInterval(timer);
-  });
+  // The page reports it if the library does not answer.
+  onMount(() =>
+    statuses.follow(['/api/v1/exports/folders'], async () => (folders = await backend.updatedFolders())),
+  );
 
   function act(change: () => Promise<UpdatedFolder[]>) {
     void acting.run(async () => void (folders = await change()), reason);

@@ -775,6 +775,10 @@ export interface paths {
          *     (`{}`: a change of very many photos has begun, see `changing` in `GET /api/v1/ledger`).
          *     A client that was too slow gets `photos` with `ids: null`.
          *
+         *     With `stale=true`, each answer of a `StatusRoute` that the same credentials get while the stream is open is followed
+         *     by `stale` (a `StaleEvent`) when it has changed, or after five minutes. Read the route again to get the next one.
+         *     After ten seconds without an event, such a stream sends `alive` (`{}`).
+         *
          *     The id of an event is a height up to which all changes of photos were sent. A client that returns with it in
          *     `Last-Event-ID` or `since` misses no change, but can get one twice.
          */
@@ -7356,6 +7360,11 @@ export interface components {
             /** @description By name. */
             folders: components["schemas"]["SourceFolder"][];
         };
+        /** @description `stale`: a status that the caller has read is out of date. */
+        StaleEvent: {
+            /** @description The route to read again. Absent if the client has to read all of them. */
+            route?: components["schemas"]["StatusRoute"];
+        };
         /**
          * @description Whether the data is already in the chain.
          * @enum {string}
@@ -7370,6 +7379,11 @@ export interface components {
             /** @description When the device or backup that it asks for was last seen. */
             seen_at?: string;
         };
+        /**
+         * @description A route whose changes `stale` events report.
+         * @enum {string}
+         */
+        StatusRoute: "/api/v1/ledger" | "/api/v1/household" | "/api/v1/invitations" | "/api/v1/watched" | "/api/v1/in-place" | "/api/v1/exports/folders" | "/api/v1/links" | "/api/v1/tv-shows" | "/api/v1/phone";
         /** @description A street map of a region. */
         StreetMapBody: {
             /** @description `[south, west, north, east]` in degrees; `null` if the file is damaged. */
@@ -8423,8 +8437,10 @@ export type SignInCode = components['schemas']['SignInCode'];
 export type SoundKind = components['schemas']['SoundKind'];
 export type SourceFolder = components['schemas']['SourceFolder'];
 export type SourceFolders = components['schemas']['SourceFolders'];
+export type StaleEvent = components['schemas']['StaleEvent'];
 export type State = components['schemas']['State'];
 export type StatusAdvice = components['schemas']['StatusAdvice'];
+export type StatusRoute = components['schemas']['StatusRoute'];
 export type StreetMapBody = components['schemas']['StreetMapBody'];
 export type StreetMaps = components['schemas']['StreetMaps'];
 export type StreetServer = components['schemas']['StreetServer'];
@@ -10071,6 +10087,8 @@ export interface operations {
             query?: {
                 /** @description Begin with `photos` events for everything that has changed after this height. */
                 since?: number;
+                /** @description Also send `stale` and `alive` events. */
+                stale?: boolean;
             };
             header?: {
                 /** @description As `since`, which it overrides */

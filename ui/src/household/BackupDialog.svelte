@@ -1,5 +1,5 @@
 <script lang="ts">
-  import { onMount, untrack } from 'svelte';
+  import { untrack } from 'svelte';
   import { getConnection, getHousehold } from '../app/parts';
   import { codeOf } from '../backend/backend';
   import type { HouseholdSettings, HouseholdSettingsChange, Remark } from '../backend/types';
@@ -26,8 +26,6 @@
   const household = getHousehold();
   const { settings } = household;
   const token = household.token;
-  /** How often to check whether the bucket responds. */
-  const LOOK_MS = 1000;
 
   const before = untrack(() => shared.bucket ?? '');
   let form = $state(new LocationForm(before));
@@ -57,13 +55,6 @@
   $effect(() => {
     void form.value;
     fault = null;
-  });
-
-  onMount(() => {
-    const looking = setInterval(() => {
-      if (saved !== 'not yet') void settings.load();
-    }, LOOK_MS);
-    return () => clearInterval(looking);
   });
 
   async function save(update: HouseholdSettingsChange) {

@@ -1,6 +1,7 @@
 /** The household page: its devices, and the invitations of this device. */
 import type { Permissions } from '../access/permissions.svelte';
 import { codeOf, messageOf, type Backend } from '../backend/backend';
+import type { Statuses } from '../backend/statuses';
 import type {
   DeviceChange,
   DeviceRemoved,
@@ -19,8 +20,6 @@ import { stage, type Stage } from './invitation';
 import { SettingsState } from './settings.svelte';
 import { TokenAgain } from './token.svelte';
 
-const FOLLOW_MS = 1500;
-const LOOK_MS = 5000;
 const TICK_MS = 1000;
 /** Devices whose check words were compared. Stored, so that a reloaded page does not ask again. */
 const COMPARED_KEY = 'kinfolio.compared';
@@ -53,7 +52,9 @@ export class HouseholdState {
   /** Shows a notice about a device that wants to join while this page is closed. Returns a function to remove it. */
   private readonly asks: (newcomer: InvitationEntry) => () => void;
   private readonly told = new Map<string, () => void>();
-  private timers: ReturnType<typeof setInterval>[] = [];
+  private readonly statuses: Statuses;
+  /** The functions that end what keeps this up to date. */
+  private stops: (() => void)[] = [];
 
   constructor(
     backend: Backend,
@@ -61,14 +62,16 @@ export class HouseholdState {
     look: () => Promise<void>,
     asks: (newcomer: InvitationEntry) => () => void,
     may: Permissions['may'],
+    statuses: Statuses,
   ) {
     this.settings = new SettingsState(backend, trouble, this.token);
-    this.folders = new FoldersState(backend, { trouble, answered: look });
+    this.folders = new FoldersState(backend, statuses, { trouble, answered: look });
     this.backend = backend;
     this.trouble = trouble;
     this.look = look;
     this.asks = asks;
     this.may = may;
+    this.statuses = statuses;
   }
 
   show(): void {
@@ -77,17 +80,15 @@ export class HouseholdState {
     this.shown = true;
     this.now = Date.now();
     void this.look();
-    void this.settings.load();
-    void this.follow();
-    this.timers = [
-      setInterval(() => (this.now = Date.now()), TICK_MS),
-      setInterval(() => {
-        void this.look();
-        void this.settings.load();
-      }, LOOK_MS),
-      setInterval(() => {
-        if (this.isFollowed) void this.follow();
-      }, FOLLOW_MS),
+    const ticking = setInterval(() => (this.now = Date.now()), TICK_MS);
+    this.stops = [
+      () => clearInterval(ticking),
+      // The settings come with the state of the backup, which is also a part of the ledger's status.
+      this.statuses.follow(['/api/v1/household', '/api/v1/ledger'], async () => {
+        await this.settings.load();
+        return this.settings.fault === null;
+      }),
+      this.followInvitations(),
     ];
   }
 
@@ -98,19 +99,24 @@ export class HouseholdState {
   }
 
   private lookOut(): void {
-    if (this.shown || this.timers.length > 0 || !this.isFollowed) return;
-    const look = () => {
+    if (this.shown || this.stops.length > 0 || !this.isFollowed) return;
+    this.stops = [this.followInvitations()];
+  }
+
+  /** While the page is closed, this ends with the last invitation that is in use. */
+  private followInvitations(): () => void {
+    return this.statuses.follow(['/api/v1/invitations'], async () => {
+      await this.follow();
       this.now = Date.now();
-      if (this.isFollowed) void this.follow();
-      else this.stop();
-    };
-    this.timers = [setInterval(look, FOLLOW_MS)];
+      if (!this.shown && !this.isFollowed) this.stop();
+      return this.fault === null;
+    });
   }
 
   stop(): void {
     this.shown = false;
-    for (const timer of this.timers) clearInterval(timer);
-    this.timers = [];
+    for (const stop of this.stops) stop();
+    this.stops = [];
   }
 
   /** Called when a device joins, leaves, changes or asks to join. */

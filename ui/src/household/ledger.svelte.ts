@@ -2,13 +2,14 @@
 import { codeOf, type Backend } from '../backend/backend';
 import type { Ledger } from '../backend/types';
 import { texts } from '../i18n/i18n';
-import { atRest, Heights, longest } from './members';
+import { Heights, longest, REPORTED_MS } from './members';
 import { risks, statusText, type RiskText, type StatusText } from './status-text';
 
-/** Delay before the ledger is read again: after an event, while something is in progress, and otherwise. */
+/** Delay before the ledger is read again: after an event, and after an error. */
 const SOON_MS = 800;
-const UNSETTLED_MS = 3000;
-const AT_REST_MS = 30_000;
+const RETRY_MS = 30_000;
+/** The time between two requests while the status keeps changing, as it does while photos are copied. */
+const PAUSE_MS = 3000;
 
 interface Listener {
   trouble: (error: unknown) => void;
@@ -30,7 +31,9 @@ export class LedgerState {
   private readonly listener: Listener;
   private readonly heights = new Heights();
   private soon: ReturnType<typeof setTimeout> | undefined;
-  private poll: ReturnType<typeof setTimeout> | undefined;
+  private later: ReturnType<typeof setTimeout> | undefined;
+  private settling: ReturnType<typeof setTimeout> | undefined;
+  private requestedAt = 0;
 
   constructor(backend: Backend, listener: Listener) {
     this.backend = backend;
@@ -50,25 +53,27 @@ export class LedgerState {
   /** Throws on failure. */
   async load(): Promise<void> {
     const request = ++this.requested;
+    this.requestedAt = Date.now();
     const ledger = await this.backend.ledger();
     if (request < this.answered) return;
     this.answered = request;
     if (this.ledger) this.listener.changed(this.ledger, ledger);
     this.ledger = ledger;
     this.alone = ledger.quorum ? null : (this.alone ?? Date.now());
-    this.settled = this.heights.note(longest(ledger), Date.now());
-    if (ledger.changing) this.refreshSoon();
-    // No event tells of new copies, of the backup, or of other devices that are catching up.
-    this.pollAfter(atRest(ledger) ? AT_REST_MS : UNSETTLED_MS);
+    const settle = () => (this.settled = this.heights.note(longest(ledger), Date.now()));
+    settle();
+    // A device that stays behind changes nothing in the status, so no event follows.
+    clearTimeout(this.settling);
+    this.settling = setTimeout(settle, REPORTED_MS);
   }
 
   async refresh(): Promise<void> {
-    this.stop();
+    this.cancelRefresh();
     try {
       await this.load();
     } catch (error) {
       this.listener.trouble(error);
-      if (codeOf(error) !== 'unauthorized') this.pollAfter(AT_REST_MS);
+      if (codeOf(error) !== 'unauthorized') this.refreshAfter(RETRY_MS);
     }
   }
 
@@ -77,14 +82,27 @@ export class LedgerState {
     this.soon ??= setTimeout(() => void this.refresh(), SOON_MS);
   }
 
+  /** Called when the library says that the status is out of date. */
+  onStale(): void {
+    // A person waits for a change of many photos, and watches its progress.
+    const pauseMs = this.ledger?.changing ? SOON_MS : PAUSE_MS;
+    const passedMs = Math.max(0, Date.now() - this.requestedAt);
+    this.refreshAfter(Math.max(0, pauseMs - passedMs));
+  }
+
   stop(): void {
+    this.cancelRefresh();
+    clearTimeout(this.settling);
+  }
+
+  private cancelRefresh(): void {
     clearTimeout(this.soon);
-    clearTimeout(this.poll);
+    clearTimeout(this.later);
     this.soon = undefined;
   }
 
-  private pollAfter(delayMs: number): void {
-    clearTimeout(this.poll);
-    this.poll = setTimeout(() => void this.refresh(), delayMs);
+  private refreshAfter(delayMs: number): void {
+    clearTimeout(this.later);
+    this.later = setTimeout(() => void this.refresh(), delayMs);
   }
 }

@@ -2,7 +2,7 @@
 import type { Ledger, Member } from '../backend/types';
 
 /** An up-to-date device reports its height within this time. */
-const REPORTED_MS = 5000;
+export const REPORTED_MS = 5000;
 
 /** The height of the longest known chain among the online devices. */
 export function longest(ledger: Ledger): number {
@@ -23,18 +23,6 @@ export class Heights {
     while (this.seen[1] && this.seen[1].at <= now - REPORTED_MS) this.seen.shift();
     return this.seen[0]?.height ?? height;
   }
-}
-
-/** Whether nothing is in progress or waits for a second copy. No event tells when that ends. */
-export function atRest(ledger: Ledger): boolean {
-  const { summary, changing, indexing, transfers, members } = ledger;
-  if (summary.tone !== 'good' || changing || indexing || transfers?.sending || transfers?.receiving)
-    return false;
-  // A disk can be connected at any moment.
-  if (ledger.bucket?.disconnected) return false;
-  return members.every(
-    ({ reachable, height }) => !reachable || (height ?? ownHeight(ledger)) === ownHeight(ledger),
-  );
 }
 
 /** How many voters a block needs, and how many there are. */

@@ -1,5 +1,5 @@
 import { cleanup, fireEvent, render, screen, waitFor, within } from '@testing-library/svelte';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { App } from '../app/app';
 import { BackendError } from '../backend/backend';
 import type { BackupState } from '../backend/types';
@@ -49,10 +49,15 @@ describe('photos that are not safe', () => {
     expect(await screen.findByTestId('bucket-dialog')).toBeTruthy();
   });
 
-  it('become safe in the status line without an event', async () => {
+  it('become safe in the status line when the library says so, and are not polled', async () => {
     const backend = await open(counts(7));
     await click('page-photos');
+    await vi.advanceTimersByTimeAsync(5000);
+    backend.ledger.mockClear();
+    await vi.advanceTimersByTimeAsync(120_000);
+    expect(backend.ledger).not.toHaveBeenCalled();
     backend.status.summary = aSummary('good', ['safe']);
+    backend.emitStale('/api/v1/ledger');
     await waitFor(() => expect(text('ledger-line')).toContain('All photos are safe'));
   });
 

@@ -67,11 +67,13 @@ describe('a browser that is signed in', () => {
     expect(screen.queryByTestId('token-dialog')).toBeNull();
 
     backend.invitations.mockResolvedValue([aNewcomer('asking')]);
+    backend.emitStale('/api/v1/invitations');
     const same = await screen.findByTestId<HTMLButtonElement>('invite-same');
     await waitFor(() => expect(same.disabled).toBe(false));
     await fireEvent.click(same);
     await expectSent(backend.letIn, anInvitation().id, CHECK_WORDS, TOKEN);
     backend.invitations.mockResolvedValue([aNewcomer('joined')]);
+    backend.emitStale('/api/v1/invitations');
     await screen.findByTestId('invitation-joined');
     expect(JSON.stringify({ ...localStorage, ...sessionStorage })).not.toContain(TOKEN);
   });

@@ -1,10 +1,7 @@
 /** The household's folders in place, and the answers to *Where is this folder now?* */
 import { messageOf, type Backend } from '../backend/backend';
+import type { Statuses } from '../backend/statuses';
 import type { FolderChosen, FolderComing, FolderInPlace } from '../backend/types';
-
-/** The pause between two requests for the list: while files are written or deleted, and otherwise. */
-const WORKING_MS = 1000;
-const AT_REST_MS = 5000;
 
 interface Listener {
   trouble: (error: unknown) => void;
@@ -23,11 +20,11 @@ export class FoldersState {
 
   private readonly backend: Backend;
   private readonly listener: Listener;
-  private isFollowed = false;
-  private timer: ReturnType<typeof setTimeout> | undefined;
+  private readonly statuses: Statuses;
   private requested = 0;
 
-  constructor(backend: Backend, listener: Listener) {
+  constructor(backend: Backend, statuses: Statuses, listener: Listener) {
+    this.statuses = statuses;
     this.backend = backend;
     this.listener = listener;
   }
@@ -41,17 +38,13 @@ export class FoldersState {
 
   /** Keeps the list up to date until the returned function is called. */
   follow(): () => void {
-    this.isFollowed = true;
-    void this.load();
-    return () => {
-      this.isFollowed = false;
-      clearTimeout(this.timer);
-    };
+    return this.statuses.follow(['/api/v1/in-place'], async () => {
+      await this.load();
+      return this.fault === null;
+    });
   }
 
-  /** The next request waits for this one, because a share that hangs can make it slow. */
   async load(): Promise<void> {
-    clearTimeout(this.timer);
     const request = ++this.requested;
     try {
       const list = await this.backend.inPlace.list();
@@ -64,9 +57,6 @@ export class FoldersState {
       this.fault = messageOf(error);
       this.listener.trouble(error);
     }
-    if (!this.isFollowed) return;
-    const isWorking = this.list.some(({ freeing, to_get_back }) => freeing || to_get_back > 0);
-    this.timer = setTimeout(() => void this.load(), isWorking ? WORKING_MS : AT_REST_MS);
   }
 
   choose({ id }: FolderInPlace, path: string, anyway: boolean): Promise<FolderChosen> {

@@ -1,5 +1,5 @@
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import { getConnection } from '../app/parts';
   import { messageOf } from '../backend/backend';
   import type { LinkEstimate, LinkUpload, Showing } from '../backend/types';
@@ -20,9 +20,8 @@
   }
 
   const { showing, onclose, onbegin, children }: Props = $props();
-  const { links } = getConnection().backend;
-
-  const LOOK_AGAIN_MS = 500;
+  const { backend, statuses } = getConnection();
+  const { links } = backend;
 
   const acting = new AsyncAction();
   /** A smaller size limits the longest edge, which leaves a panorama too low to be enlarged. */
@@ -51,15 +50,13 @@
   });
 
   $effect(() => {
-    if (!isRunning) return;
-    const looking = setInterval(() => void look(), LOOK_AGAIN_MS);
-    return () => clearInterval(looking);
+    if (isRunning) return untrack(() => statuses.follow(['/api/v1/links'], look));
   });
 
   /** While the PC does not answer, the app says so. One that was restarted knows no upload. */
   async function look() {
-    const known = await links.list().catch(() => null);
-    if (!known || !upload || !isRunning) return;
+    const known = await links.list();
+    if (!upload || !isRunning) return;
     const { id } = upload;
     upload = known.cloud.uploads.find((one) => one.id === id) ?? { ...upload, error: t('cloud.interrupted') };
   }

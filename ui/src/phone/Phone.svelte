@@ -35,20 +35,30 @@
   );
   const others = $derived(sending.addresses.filter(({ url }) => url !== location.origin));
 
-  /** Photos become safe without anything that the phone does. */
+  /** Photos become safe without anything that the phone does, and its token may not read the library's events. */
   const SAFETY_EVERY_MS = 5000;
+  const isWaiting = $derived(sending.safety?.waiting !== 0 || items.some(({ fate }) => fate === 'waiting'));
 
   let pasted = $state('');
   // svelte-ignore state_referenced_locally
   let isGuiding = $state(guides);
 
+  const mayAsk = $derived(phase === 'open' && !sending.isBusy);
+
   $effect(() => {
-    if (phase !== 'open' || sending.isBusy) return;
-    const ask = () => document.hidden || void sending.askSafety();
-    const asking = setInterval(ask, SAFETY_EVERY_MS);
-    untrack(ask);
+    if (mayAsk) untrack(askSafety);
+  });
+
+  $effect(() => {
+    if (!mayAsk || !isWaiting) return;
+    const asking = setInterval(askSafety, SAFETY_EVERY_MS);
     return () => clearInterval(asking);
   });
+
+  /** The answer also tells a phone that it was removed. */
+  function askSafety() {
+    if (mayAsk && !document.hidden) void sending.askSafety();
+  }
 
   /** An icon on the home screen can have its own cookies, and a scanned code does not open it. */
   function connect(event: SubmitEvent) {
@@ -62,6 +72,8 @@
     currentTarget.value = '';
   }
 </script>
+
+<svelte:document onvisibilitychange={askSafety} />
 
 <main data-testid="phone" data-phase={phase}>
   {#if phase === 'open' ? sending.isFamily : phase === 'loading' && readAsOf() !== null}

@@ -58,6 +58,23 @@ describe('the page for sending', () => {
   });
 
   it.each([
+    ['safe', false],
+    ['waiting', true],
+  ])('asks by itself about a photo that is %s: %s', async (state, asks) => {
+    await send([photo('a.jpg', state)], { safe: 1, waiting: 0, waiting_names: [] });
+    const requests = vi.spyOn(globalThis, 'fetch');
+    await vi.advanceTimersByTimeAsync(20_000);
+    expect(requests.mock.calls.length > 0).toBe(asks);
+  });
+
+  it('notices that it was removed when a person returns to the page', async () => {
+    await send([photo('a.jpg', 'safe')], { safe: 1, waiting: 0, waiting_names: [] });
+    vi.stubGlobal('fetch', async () => new Response(null, { status: 401 }));
+    document.dispatchEvent(new Event('visibilitychange'));
+    await waitFor(() => expect(screen.getByTestId('phone').dataset['phase']).toBe('unknown'));
+  });
+
+  it.each([
     ['that came another way', false, '61'],
     ['that this phone has sent before', true, '60'],
   ])('counts a photo %s once', async (_, counted, waiting) => {

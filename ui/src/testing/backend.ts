@@ -17,6 +17,7 @@ import type {
   PhotoSelection,
   Sentence,
   SentenceId,
+  StatusRoute,
   Summary,
   ThumbnailSize,
   Tone,
@@ -86,6 +87,11 @@ class Script {
     if (!this.unreachable) for (const listener of this.listeners) listener(event);
   }
 
+  /** Says that a status has changed, or all of them. */
+  emitStale(route?: StatusRoute): void {
+    this.emit({ type: 'stale', route });
+  }
+
   /** Sends the events of a new block that changed these photos, or any. */
   emitChange(ids: string[] | null = null): void {
     this.emit({ type: 'block', ...sample.CHAIN });
@@ -111,6 +117,7 @@ class Script {
     const { members, quorum } = Object.assign(this.status, fields);
     const reachable = members.filter((member) => member.reachable).length;
     this.emit({ type: 'devices', members: members.length, reachable, quorum });
+    this.emitStale('/api/v1/ledger');
   }
 
   /** Sets what the status line says. */
@@ -128,6 +135,7 @@ class Script {
   /** Sets the folders in place, and their numbers in the status. */
   setOwnFolders(folders: FolderInPlace[]): void {
     this.ownFolders = folders;
+    this.emitStale('/api/v1/in-place');
     this.setStatus({
       folder_questions: folders.filter(({ question }) => question).length,
       folders_overdue: folders.filter(({ question }) => question === 'overdue').length,

@@ -15,13 +15,11 @@
   }
 
   const { showing, title, onclose }: Props = $props();
-  const { backend, may } = getConnection();
+  const { backend, may, statuses } = getConnection();
   const { token } = getHousehold();
   const notices = getNotices();
 
   const CODE_DIGITS = 6;
-  /** The port opens a moment after phones were allowed. */
-  const LOOK_AGAIN_MS = 1000;
 
   const acting = new AsyncAction();
   let known = $state.raw<TvShows | null>(null);
@@ -34,14 +32,13 @@
     return known?.addresses.length || isLocal ? (known?.addresses ?? []) : [`${location.origin}/tv`];
   });
 
-  onMount(() => {
-    void look();
-    const looking = setInterval(() => void look(), LOOK_AGAIN_MS);
-    return () => clearInterval(looking);
-  });
+  onMount(() => statuses.follow(['/api/v1/tv-shows'], look));
 
+  /** Returns whether the library has answered. */
   async function look() {
-    known = (await backend.tv.shows().catch(() => null)) ?? known;
+    const shows = await backend.tv.shows().catch(() => null);
+    known = shows ?? known;
+    return shows !== null;
   }
 
   async function act(change: () => Promise<unknown>) {

@@ -2,7 +2,8 @@
 
 use kinfolio_library::change_feed::Changes;
 use kinfolio_library::{CoreEvent, Event, Library, withheld};
-use serde::Serialize;
+use serde::de::value::{Error, StrDeserializer};
+use serde::{Deserialize, Serialize};
 
 use crate::export::ExportJob;
 use crate::import::ImportJob;
@@ -62,6 +63,63 @@ pub struct DevicesEvent {
     pub reachable: usize,
     /// Whether these are enough to agree on a block.
     pub quorum: bool,
+}
+
+/// `stale`: a status that the caller has read is out of date.
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub struct StaleEvent {
+    /// The route to read again. Absent if the client has to read all of them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub route: Option<StatusRoute>,
+}
+
+/// A route whose changes `stale` events report.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub enum StatusRoute {
+    /// The status of this device.
+    #[serde(rename = "/api/v1/ledger")]
+    Ledger,
+    /// The household's settings.
+    #[serde(rename = "/api/v1/household")]
+    Household,
+    /// The invitations of this device.
+    #[serde(rename = "/api/v1/invitations")]
+    Invitations,
+    /// The watched folders.
+    #[serde(rename = "/api/v1/watched")]
+    Watched,
+    /// The folders in place.
+    #[serde(rename = "/api/v1/in-place")]
+    InPlace,
+    /// The folders that are kept up to date.
+    #[serde(rename = "/api/v1/exports/folders")]
+    Updated,
+    /// The links, and their uploads to a cloud.
+    #[serde(rename = "/api/v1/links")]
+    Links,
+    /// What plays on TVs.
+    #[serde(rename = "/api/v1/tv-shows")]
+    TvShows,
+    /// The calling phone, and the addresses for it.
+    #[serde(rename = "/api/v1/phone")]
+    Phone,
+}
+
+impl StaleEvent {
+    /// Its name and its JSON.
+    pub fn named(&self) -> (&'static str, serde_json::Value) {
+        ("stale", serde_json::to_value(self).unwrap_or_default())
+    }
+}
+
+impl StatusRoute {
+    /// The route with this path, if it is one of them.
+    pub fn of_path(path: &str) -> Option<Self> {
+        Self::deserialize(StrDeserializer::<Error>::new(path)).ok()
+    }
 }
 
 /// An event's name and its JSON, for an admin or for somebody else.

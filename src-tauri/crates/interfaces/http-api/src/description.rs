@@ -54,7 +54,13 @@ fn each_handler_describes_the_route_that_leads_to_it() {
         license(name = "MIT OR Apache-2.0", identifier = "MIT OR Apache-2.0")
     ),
     components(
-        schemas(Problem, event::BlockEvent, event::DevicesEvent, event::PhotosEvent),
+        schemas(
+            Problem,
+            event::BlockEvent,
+            event::DevicesEvent,
+            event::PhotosEvent,
+            event::StaleEvent
+        ),
         responses(Problem)
     )
 )]

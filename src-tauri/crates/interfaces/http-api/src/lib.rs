@@ -13,6 +13,7 @@ mod in_use;
 mod parameter;
 mod range;
 pub mod routes;
+mod stale;
 
 use std::sync::Arc;
 
@@ -24,6 +25,8 @@ use kinfolio_api_types::Problem;
 use kinfolio_http_access::{Caller, Guard};
 use kinfolio_library::Library;
 use kinfolio_library::access::Grant;
+
+pub use stale::StaleEvents;
 
 tokio::task_local! {
     /// Whose request is being handled.
@@ -41,6 +44,7 @@ pub struct Shared {
     is_for_commands: bool,
     hidden_keys: hidden::Keys,
     downloads: routes::downloads::Downloads,
+    listeners: stale::Listeners,
     guard: Arc<Guard>,
     cloud_page: fn() -> Option<String>,
 }
@@ -54,6 +58,7 @@ impl App {
             is_for_commands: guard.is_local() && library.core().shows_hidden(),
             hidden_keys: hidden::Keys::default(),
             downloads: routes::downloads::Downloads::default(),
+            listeners: stale::Listeners::default(),
             guard,
             cloud_page,
         }))
@@ -62,6 +67,11 @@ impl App {
     /// Whether requests to the API see hidden photos without a key.
     pub fn is_for_commands(&self) -> bool {
         self.is_for_commands
+    }
+
+    /// Says from now on when a status that `caller` has read is out of date.
+    pub fn stale_events(&self, caller: &Caller) -> StaleEvents {
+        self.listeners.subscribe(caller)
     }
 
     /// All routes. Their requests must have passed [`kinfolio_http_access::check`] and then [`prepare`].
@@ -89,7 +99,17 @@ pub async fn prepare(
 ) -> Result<Response, Problem> {
     in_use::note(&app.library, &request);
     consistent::wait(&app.library, &mut request).await?;
+    stale::respond_and_watch(app, caller, request, next).await
+}
+
+/// Runs the handler with the library as the caller may see it.
+async fn respond(
+    app: &App,
+    caller: &Caller,
+    request: Request,
+    next: Next,
+) -> Result<Response, Problem> {
     GRANT
-        .scope(caller.grant(), hidden::select(&app, &caller, request, next))
+        .scope(caller.grant(), hidden::select(app, caller, request, next))
         .await
 }

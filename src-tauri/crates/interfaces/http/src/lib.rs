@@ -19,24 +19,35 @@ use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
 use kinfolio_api_types::Problem;
 use kinfolio_common::limits::JSON_BYTES_MAX;
-use kinfolio_http_access::Guard;
+use kinfolio_http_access::{Caller, Guard};
 use kinfolio_http_api::{App, routes};
 use kinfolio_library::Library;
 use tower_http::catch_panic::CatchPanicLayer;
 
 pub use kinfolio_http_access::Access;
 pub use kinfolio_http_access::client::TrustedProxy;
+pub use kinfolio_http_api::StaleEvents;
 
 /// The API and the web UI of `library`, with access control by `access`. Local requests see hidden photos if
 /// `library` does.
 pub fn router(library: &Library, access: Access) -> Router {
+    router_and_app(library, access).0
+}
+
+/// The router of the desktop window. The window cannot read a stream, so its `stale` events come separately.
+pub fn for_window(library: &Library) -> (Router, StaleEvents) {
+    let (router, app) = router_and_app(&library.without_hidden(), Access::Local);
+    (router, app.stale_events(&Caller::Local))
+}
+
+fn router_and_app(library: &Library, access: Access) -> (Router, App) {
     let guard = Guard::new(library, access, routes::ROUTES);
     let app = App::new(library, guard.clone(), kinfolio_web_ui::cloud_page);
     let mut routes = app.router();
     if kinfolio_environment::IS_TEST_BUILD && app.is_for_commands() {
         routes = routes.merge(testing::router());
     }
-    routes
+    let router = routes
         .merge(kinfolio_web_ui::api_docs::router())
         .merge(immich::router(library, guard.clone()))
         .merge(kinfolio_webdav::router(library, guard.clone()))
@@ -49,10 +60,11 @@ pub fn router(library: &Library, access: Access) -> Router {
             CatchPanicLayer::custom(|cause: Box<dyn Any + Send>| panicked(cause.as_ref())),
             middleware::from_fn_with_state(guard, kinfolio_http_access::check),
             DefaultBodyLimit::max(JSON_BYTES_MAX),
-            middleware::from_fn_with_state(app, kinfolio_http_api::prepare),
+            middleware::from_fn_with_state(app.clone(), kinfolio_http_api::prepare),
         ))
         // Otherwise axum would build the layers of a handler again for each request.
-        .with_state(())
+        .with_state(());
+    (router, app)
 }
 
 /// Only the files of the web UI.

@@ -2,4 +2,5 @@
 
 mod hidden;
 mod local_only;
+mod stale;
 mod undo;

@@ -20,13 +20,16 @@ use tokio::sync::broadcast::Receiver;
 use tokio::time::sleep;
 use tokio_stream::wrappers::BroadcastStream;
 
-use crate::App;
 use crate::extract::Query;
+use crate::{App, StaleEvents};
 
 /// How often a quiet stream checks that its credentials are still valid.
 const CHECK_INTERVAL: Duration = Duration::from_secs(5);
 
-/// Where to continue.
+/// How long a stream with `stale` events stays silent at most.
+const ALIVE_INTERVAL: Duration = Duration::from_secs(10);
+
+/// Where to continue, and what to send.
 #[derive(Debug, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::IntoParams))]
 #[cfg_attr(feature = "openapi", into_params(parameter_in = Query))]
@@ -34,6 +37,9 @@ pub(crate) struct EventsParams {
     /// Begin with `photos` events for everything that has changed after this height.
     #[serde(default)]
     since: Option<u64>,
+    /// Also send `stale` and `alive` events.
+    #[serde(default)]
+    stale: Option<bool>,
 }
 
 /// Streams events
@@ -43,6 +49,10 @@ pub(crate) struct EventsParams {
 /// `PhotosEvent`), `devices` (a `DevicesEvent`), `recognition` (`{}`: more was recognised in photos), `changing`
 /// (`{}`: a change of very many photos has begun, see `changing` in `GET /api/v1/ledger`).
 /// A client that was too slow gets `photos` with `ids: null`.
+///
+/// With `stale=true`, each answer of a `StatusRoute` that the same credentials get while the stream is open is followed
+/// by `stale` (a `StaleEvent`) when it has changed, or after five minutes. Read the route again to get the next one.
+/// After ten seconds without an event, such a stream sends `alive` (`{}`).
 ///
 /// The id of an event is a height up to which all changes of photos were sent. A client that returns with it in
 /// `Last-Event-ID` or `since` misses no change, but can get one twice.
@@ -67,6 +77,14 @@ pub(crate) async fn stream(
     } else {
         app.library.clone()
     };
+    let (stale, keep_alive) = if params.stale == Some(true) {
+        // A page cannot see the comments that usually keep a stream alive, but must notice a PC that has gone to sleep.
+        let alive = sse::Event::default().event("alive").data("{}");
+        let keep_alive = KeepAlive::new().interval(ALIVE_INTERVAL).event(alive);
+        (encode_stale(app.stale_events(&caller)).boxed(), keep_alive)
+    } else {
+        (stream::empty::<sse::Event>().boxed(), KeepAlive::default())
+    };
     let listener = Listener { library, caller };
 
     // The subscription comes before the replay, so that no change falls between the two.
@@ -77,12 +95,21 @@ pub(crate) async fn stream(
         // This event has only an id, from which the client can continue if it loses the connection at once.
         None => stream::iter([sse::Event::default().id(height.to_string())]).boxed(),
     };
-    let events = beginning.chain(listener.clone().live(subscription, height));
+    let live = listener.clone().live(subscription, height);
+    let events = beginning.chain(stream::select(live, stale));
 
     // A revoked token gets no further event, and its stream also ends if nothing happens.
     let ended = listener.clone().ended();
     let events = events.take_while(move |_| ready(listener.is_allowed()));
-    Sse::new(events.map(Ok).take_until(ended)).keep_alive(KeepAlive::default())
+    Sse::new(events.map(Ok).take_until(ended)).keep_alive(keep_alive)
+}
+
+fn encode_stale(events: StaleEvents) -> impl Stream<Item = sse::Event> {
+    stream::unfold(events, |mut events| async move {
+        let (name, value) = events.recv().await?.named();
+        let event = sse::Event::default().event(name).data(value.to_string());
+        Some((event, events))
+    })
 }
 
 /// The client of one stream.
