@@ -5,6 +5,7 @@ pub(crate) mod adjustments;
 mod albums;
 mod clock_correction;
 mod dates;
+pub(crate) mod device_store;
 mod hidden;
 mod interrupted_changes;
 mod named_undo;

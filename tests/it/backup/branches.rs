@@ -9,6 +9,8 @@ use harness::http::{Answer, Client};
 use harness::library::{Household, Node, Ran, ran};
 use serde_json::{Value, json};
 
+use crate::library::device_store::stored;
+
 /// How often a device looks for other branches in the bucket.
 const BRANCH_CHECK: Duration = seconds(15);
 
@@ -144,7 +146,7 @@ fn a_partitioned_survivor_has_its_own_branch_in_the_bucket() {
     // Another start, with what it has noted, and without.
     for forgets in [false, true] {
         if forgets {
-            fs::remove_file(third.root().join("bucket-ledger")).unwrap();
+            stored(&third, "backup-progress").remove().unwrap();
         }
         let attic = third.serve_with(place.set());
         caption(&third, &format!("forgetful: {forgets}"));

@@ -2,7 +2,7 @@
 //! the clouds.
 
 mod failures;
-mod old_checkpoints;
+mod old_catalogs;
 mod stores;
 
 use std::fs;
@@ -14,6 +14,8 @@ use harness::house::{self, seconds};
 use harness::http::Client;
 use harness::library::{Household, Node, Ran, ran};
 use serde_json::{Value, json};
+
+use crate::library::device_store::stored;
 
 /// Where a household keeps its bucket, and with which variables.
 #[derive(Clone)]
@@ -405,7 +407,7 @@ fn after_an_outage_the_bucket_catches_up_and_an_idle_household_writes_nothing() 
     assert_eq!(segments(&folder), before);
     // What it remembers is not needed.
     assert!(node.terminate().success());
-    fs::remove_file(home.root().join("bucket-ledger")).unwrap();
+    stored(&home, "backup-progress").remove().unwrap();
     let node = home.serve_with(place.set());
     home.json(["edit", "rating:0", "--caption", "after"]);
     all_is_there(&node.client());

@@ -11,6 +11,7 @@ use harness::tools::tool;
 use serde_json::{Value, json};
 
 use crate::access::{add_token, is_recorded};
+use crate::library::device_store::Damage;
 
 fn add(node: &Node, content: &str) -> String {
     let added = node
@@ -195,4 +196,27 @@ fn system_a_webhook_is_signed_and_repeated_until_it_is_received() {
     );
     home.run(["webhooks", "remove", "mirror"]).succeeded();
     assert_eq!(home.json(["webhooks"])["webhooks"], json!([]));
+}
+
+#[test]
+fn system_a_webhook_misses_no_change_when_the_device_store_is_damaged() {
+    for damage in Damage::ALL {
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        listener.set_nonblocking(true).unwrap();
+        let url = format!("http://{}/", listener.local_addr().unwrap());
+        let home = Household::found();
+        let node = home.serve();
+        home.run(["webhooks", "add", "mirror", &url]).succeeded();
+        let delivered = add(&node, "delivered");
+        assert!(receive(&listener, 204).1.contains(&delivered));
+        let refused = add(&node, "refused");
+        receive(&listener, 500);
+        node.kill();
+        while listener.accept().is_ok() {}
+
+        damage.happen_to(&home);
+        let _node = home.serve();
+        let (_, body) = receive(&listener, 204);
+        assert!(body.contains(&refused), "{damage:?}: {body}");
+    }
 }

@@ -3,6 +3,7 @@
 mod answers;
 mod backup_disk;
 mod disks;
+mod kinds;
 mod moving;
 mod new_pc;
 mod placeholders;

@@ -134,7 +134,7 @@ fn a_file_in_place_is_no_copy_until_it_is_imported_as_one() {
     let _backup = with_backup(&home);
     let folder = home.folder("own/Photos");
     leave(&home, &folder);
-    fs::write(home.root().join("scrub.json"), r#"{"since_ms":0}"#).unwrap();
+    crate::library::device_store::make_scrub_due(&home);
     let node = home.serve();
     backup_has(&node, 3);
     house::advance(seconds(5));

@@ -15,6 +15,7 @@ use serde_json::{Value, json};
 
 use crate::backup::alternating_pcs::family::{agree, backed_up, files, ledger, says};
 use crate::backup::disks::External;
+use crate::library::device_store::stored;
 
 fn import(node: &Node, seed: u64) -> String {
     let answer = node.client().ask(
@@ -111,10 +112,10 @@ fn the_scrub_finds_missing_and_damaged_originals_in_the_backup() {
     let before = contents();
     fs::remove_file(&originals[0]).unwrap();
     flip(&originals[1]);
-    let path = home.root().join("scrub.json");
-    let mut scrub: Value = serde_json::from_slice(&fs::read(&path).unwrap()).unwrap();
+    let saved = stored(&home, "scrub");
+    let mut scrub = saved.read().unwrap().unwrap();
     scrub["since_ms"] = json!(scrub["since_ms"].as_i64().unwrap() - 31 * 86_400_000);
-    fs::write(path, scrub.to_string()).unwrap();
+    saved.write(&scrub).unwrap();
     let _node = home.serve();
     house::advance(seconds(10));
     assert_eq!(contents(), before, "both are stored again");

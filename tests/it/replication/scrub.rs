@@ -5,12 +5,9 @@ use std::path::PathBuf;
 
 use harness::house::{self, seconds};
 use harness::library::{Household, Node, flip};
-use serde_json::Value;
+use serde_json::{Value, json};
 
-/// Makes a look at everything due at the next start.
-fn make_due(home: &Household) {
-    fs::write(home.root().join("scrub.json"), r#"{"since_ms":0}"#).unwrap();
-}
+use crate::library::device_store::{make_scrub_due, stored};
 
 fn preview(home: &Household, id: &str) -> PathBuf {
     let path = format!("thumbs/{}/{}/{id}-256.jpg", &id[..2], &id[2..4]);
@@ -91,7 +88,7 @@ fn damage_on_one_device_is_reported_and_repaired_from_the_other() {
     let damaged = second.run(["verify", "--deep"]);
     assert_eq!(damaged.code, Some(1), "{damaged:?}");
 
-    make_due(&second);
+    make_scrub_due(&second);
     let other = second.serve();
     let scrub = scrubbed(&other);
     assert_eq!(
@@ -121,7 +118,7 @@ fn damage_on_one_device_is_reported_and_repaired_from_the_other() {
     assert!(other.terminate().success());
     assert!(one.terminate().success());
     flip(&first.blob(altered));
-    make_due(&first);
+    make_scrub_due(&first);
     let one = first.serve();
     let scrub = scrubbed(&one);
     assert_eq!(scrub["missing"], 1, "{scrub}");
@@ -137,9 +134,9 @@ fn a_device_that_is_restarted_daily_still_runs_its_scrub() {
     let home = Household::found();
     let folder = home.sample("photos", 3);
     home.json(["import".as_ref(), folder.as_os_str()]);
-    let mark = home.root().join("scrub.json");
+    let saved = stored(&home, "scrub");
     let waits_since = || {
-        let kept: Value = serde_json::from_slice(&fs::read(&mark).unwrap()).unwrap();
+        let kept = saved.read().unwrap().unwrap();
         kept["since_ms"].as_i64().unwrap()
     };
     let scrub = |node: &Node| node.client().get("/api/v1/ledger").json()["scrub"].clone();
@@ -156,8 +153,8 @@ fn a_device_that_is_restarted_daily_still_runs_its_scrub() {
     assert_eq!(waits_since(), since, "it does not begin to wait again");
 
     let month_ms = 30 * 24 * 3600 * 1000;
-    let text = format!(r#"{{"since_ms":{}}}"#, since - month_ms);
-    fs::write(&mark, text).unwrap();
+    let earlier = json!({ "since_ms": since - month_ms });
+    saved.write(&earlier).unwrap();
     let node = home.serve();
     let done = scrubbed(&node);
     assert_eq!(

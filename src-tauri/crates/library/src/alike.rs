@@ -8,7 +8,7 @@
 //! Photos look alike if the index finds their pictures nearly equal, or if they are one stack. Documents look alike
 //! only if they are copies of each other.
 
-pub mod copies;
+pub mod duplicates;
 mod gains;
 mod grouping;
 

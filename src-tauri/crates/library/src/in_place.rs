@@ -9,17 +9,18 @@ use kinfolio_common::platform::Disk;
 use kinfolio_core::Core;
 use kinfolio_core::copies::safety::CopyHolders;
 use kinfolio_core::error::Result;
-use kinfolio_core::household::former_folders::{self, RecordedFolder};
-use kinfolio_core::stores::in_place::{Asked, Status, common_folder, home_folder};
+use kinfolio_core::household::former_folders;
 use kinfolio_core::writing::submit::send;
 use kinfolio_environment::connected_disks;
-use kinfolio_ingest::{deleted_files, record_answer, watched};
+use kinfolio_folders::recorded::RecordedFolder;
+use kinfolio_folders::{Asked, Status, common_folder, home_folder};
+use kinfolio_ingest::{record_answer, watched};
 use kinfolio_node::DeviceId;
 use kinfolio_replication::in_place as copies;
 use parking_lot::Mutex;
 use tokio::time::Instant;
 
-pub use kinfolio_core::stores::in_place::{AnswerError, Chosen, Question};
+pub use kinfolio_folders::{AnswerError, Chosen, Question};
 pub use kinfolio_replication::in_place::Progress;
 
 use crate::Library;
@@ -101,7 +102,7 @@ pub struct GettingBack {
 /// # Errors
 /// The catalogue cannot be read.
 pub async fn summary(library: &Library) -> Result<Summary> {
-    let watched = watched::list(library.ingest()).unwrap_or_default();
+    let watched = watched::list(library.ingest());
     let has_trouble = |(folder, status): &&(watched::Folder, Option<watched::Status>)| {
         // Cards and disks come and go, but a folder in the home folder does not.
         let is_at_home = || home_folder().is_some_and(|home| folder.path.starts_with(home));
@@ -140,7 +141,7 @@ pub async fn list(library: &Library) -> Result<Vec<Folder>> {
     let here = library.clone();
     let core = library.core().showing_hidden(true);
     let describe = move |core: &Core, view: &View| {
-        let in_place = &core.stores().in_place;
+        let in_place = &core.stores().folders;
         in_place.locate_all()?;
         let mut folders = listed(core, view)?;
         let former = former_folders::unanswered(core)?;
@@ -178,7 +179,7 @@ pub async fn list(library: &Library) -> Result<Vec<Folder>> {
 
 /// The folders without what takes long to find out. It blocks.
 fn listed(core: &Core, view: &View) -> Result<Vec<Folder>> {
-    let in_place = &core.stores().in_place;
+    let in_place = &core.stores().folders;
     in_place.locate_once()?;
     let members = core.node().status().members;
     let bare = |record: FolderRecord, device: DeviceId| Folder {
@@ -205,7 +206,7 @@ fn listed(core: &Core, view: &View) -> Result<Vec<Folder>> {
         one.files > 0 || one.folder.following.is_some() && one.state != FolderState::GivenUp
     };
     let own = in_place
-        .folders()
+        .statuses()
         .into_iter()
         .filter(is_shown)
         .map(|status| Folder {
@@ -261,7 +262,7 @@ fn suggestion(library: &Library, folder: &RecordedFolder) -> Option<PathBuf> {
     {
         return path.clone();
     }
-    let path = library.core().stores().in_place.suggest(&folder.asked());
+    let path = library.core().stores().folders.suggest(&folder.asked());
     known.insert(
         folder.record.id,
         Suggestion {
@@ -286,12 +287,12 @@ pub async fn choose(
     let core = library.core().clone();
     let plan = move || {
         let asked = asked(&core, id)?;
-        let choice = core.stores().in_place.plan_choice(&asked, &path, anyway)?;
+        let choice = core.stores().folders.plan_choice(&asked, &path, anyway)?;
         Ok((asked, choice))
     };
     let (asked, choice) = library.core().tasks().blocking(plan).await?;
     carry_out(library, move |core| {
-        core.stores().in_place.choose(&asked, choice)
+        Ok(core.stores().folders.choose(&asked, choice)?)
     })
     .await
 }
@@ -309,7 +310,7 @@ pub async fn get_back(library: &Library, id: FolderId, place: PathBuf) -> Result
         let available = available(&here, view, &asked)?;
         let new = here
             .stores()
-            .in_place
+            .folders
             .plan_new_place(&asked, &place, &available)?;
         Ok((asked, new))
     };
@@ -320,7 +321,7 @@ pub async fn get_back(library: &Library, id: FolderId, place: PathBuf) -> Result
         new.left_out() as u64,
     );
     let folder = carry_out(library, move |core| {
-        core.stores().in_place.get_back(&asked, new)
+        Ok(core.stores().folders.get_back(&asked, new)?)
     })
     .await?;
     Ok(GettingBack {
@@ -363,9 +364,8 @@ pub async fn give_up(library: &Library, id: FolderId, deleted: bool) -> Result<(
         .tasks()
         .blocking(move || asked(&core, id))
         .await?;
-    let ingest = library.ingest().clone();
     let give_up = move |core: &Core| {
-        let in_place = &core.stores().in_place;
+        let in_place = &core.stores().folders;
         in_place.give_up(&asked)?;
         // A photo may also be in a folder that is here, or in one that nobody has answered for yet.
         let open = former_folders::unanswered(core)?
@@ -374,7 +374,7 @@ pub async fn give_up(library: &Library, id: FolderId, deleted: bool) -> Result<(
         let open = HashSet::<_>::from_iter(open.map(|file| file.id));
         let ids = asked.files().iter().filter(|_| deleted).map(|file| file.id);
         let ids = ids.filter(|id| !open.contains(id) && in_place.folders_of(id).is_empty());
-        deleted_files::note(&ingest, &Vec::from_iter(ids))
+        Ok(in_place.offer_for_trash(&Vec::from_iter(ids), true)?)
     };
     carry_out(library, give_up).await
 }
@@ -384,7 +384,7 @@ pub async fn give_up(library: &Library, id: FolderId, deleted: bool) -> Result<(
 /// # Errors
 /// [`AnswerError::Unknown`], or this device cannot change the household.
 pub async fn free_room(library: &Library, id: FolderId) -> Result<()> {
-    if library.core().stores().in_place.folder(id).is_none() {
+    if library.core().stores().folders.folder(id).is_none() {
         return Err(AnswerError::Unknown(id.to_string()).into());
     }
     continue_household(library.core()).await?;
@@ -394,7 +394,7 @@ pub async fn free_room(library: &Library, id: FolderId) -> Result<()> {
 
 /// The folder with this id, of this device or of one that is gone. It blocks.
 fn asked(core: &Core, id: FolderId) -> Result<Asked> {
-    if let Some(asked) = core.stores().in_place.asked(id)? {
+    if let Some(asked) = core.stores().folders.asked(id)? {
         return Ok(asked);
     }
     let mut former = former_folders::unanswered(core)?.into_iter();

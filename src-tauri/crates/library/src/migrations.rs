@@ -9,13 +9,15 @@
 //! the file can be lost. So a step writes the new form durably before it deletes the old one.
 
 mod caches;
-mod checkpoints;
+mod device_store;
 mod first_edit;
 mod held_changes;
 mod in_place;
 mod old_files;
+mod paths;
 mod published_lists;
 mod purges;
+mod received_catalog;
 mod reports;
 mod transfers;
 mod watched;
@@ -42,10 +44,10 @@ pub(crate) use purges::has_cancelled_purge;
 /// All steps. Libraries store their positions, so add a new one at the end, and never remove one.
 const MIGRATIONS: &[Step] = &[
     Step::Files(caches::delete),
-    Step::Files(checkpoints::remove),
+    Step::Files(received_catalog::remove),
     Step::Files(purges::cancel),
     Step::Files(in_place::convert),
-    Step::Files(watched::convert_seen_files),
+    Step::Files(watched::delete_seen_files),
     Step::Files(watched::follow_folders_in_place),
     Step::Files(transfers::complete_records),
     Step::Files(reports::separate_removals),
@@ -55,6 +57,8 @@ const MIGRATIONS: &[Step] = &[
     // This empty step keeps the position of the next one. `ingest/reread.rs` dates photos by their names.
     Step::Files(|_| Ok(())),
     Step::Search(|searcher| published_lists::record(searcher).boxed()),
+    Step::Files(device_store::move_files),
+    Step::Files(paths::convert),
 ];
 
 /// One migration.

@@ -9,7 +9,7 @@ use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use kinfolio_catalog::{AlbumMark, FileHash, PublishedPhoto, View};
+use kinfolio_catalog::{AlbumRef, FileHash, PublishedPhoto, View};
 use kinfolio_common::hex_id;
 use kinfolio_core::error::{Code, FeatureError, Result};
 use kinfolio_core::tasks::power::Work;
@@ -74,7 +74,7 @@ pub struct Show {
     pub title: String,
     /// When it ends, in Unix milliseconds.
     pub ends_ms: i64,
-    album: Option<AlbumMark>,
+    album: Option<AlbumRef>,
     /// Its published list. What is taken away is removed from it, so that it does not return.
     photos: Arc<tokio::sync::Mutex<Vec<PublishedPhoto>>>,
     permit: Permit,
@@ -202,7 +202,7 @@ pub async fn play(
     let show = Show {
         album: Some(&showing.title)
             .filter(|name| !name.is_empty())
-            .map(|name| view.mark_album(name))
+            .map(|name| view.album_ref(name))
             .transpose()?,
         photos: Arc::new(showing.published(&view)?.into()),
         id: ShowId(random()),

@@ -37,7 +37,7 @@ pub fn is_withheld(view: &View, payload: &Payload, is_admin: bool) -> Result<boo
         // A path tells what a PC has, and its name or albums may be those of hidden photos.
         Ok(LibraryEdit::FolderInPlace { .. }) => !is_admin || view.withholds_any()?,
         // It can contain any of these, and what nobody has agreed to yet.
-        Ok(LibraryEdit::Held(_)) => !is_admin || view.withholds_any()?,
+        Ok(LibraryEdit::Waiting(_)) => !is_admin || view.withholds_any()?,
         // Its steps tell which photo of a link was hidden.
         Ok(LibraryEdit::CloudLink(..)) => !is_admin || view.withholds_any()?,
         // They have the hashes of tokens and links.

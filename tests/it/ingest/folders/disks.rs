@@ -260,9 +260,9 @@ fn another_disk_with_the_same_serial_number_is_a_question_until_the_right_one_is
 fn a_disk_that_is_pulled_before_its_files_count_as_deleted_is_away() {
     let mut family = Family::with_photo_disk();
     fs::remove_file(family.folder.join(path_of(0))).unwrap();
-    family.node().hold("FollowingFiles");
+    family.node().hold("Scanning");
     wait();
-    family.node().release("FollowingFiles");
+    family.node().release("Scanning");
     // The first round has found it gone, and the next one would call it deleted.
     house::pass(seconds(2));
     family.disk.unplug();

@@ -204,7 +204,7 @@ fn importing_a_moved_folder_answers_the_question() {
 fn the_folders_come_back_from_the_ledger_if_their_list_is_lost() {
     let mut family = Family::with_photo_disk();
     family.switch_off();
-    fs::remove_file(family.pc.root().join("files-in-place.log")).unwrap();
+    fs::remove_file(family.pc.root().join("device.db")).unwrap();
     family.switch_on();
     family.photos_open_in_place();
     assert!(family.adds_new_photos_in(&family.folder, 100));

@@ -70,6 +70,60 @@ fn a_folder_is_not_written_to_a_disk_without_the_room() {
     assert!(!small_disk.at().join("Pictures").exists());
 }
 
+/// More than a command reads of its library.
+const LARGE_BYTES: usize = 40 << 20;
+
+/// Runs the program as Linux has it, and returns how many bytes it has read from any file.
+fn bytes_read_by(command: &Command) -> usize {
+    let mut shell = Command::new("sh");
+    shell.args(["-c", r#""$0" "$@" >&2; cat /proc/$$/io"#]);
+    shell.arg(command.get_program()).args(command.get_args());
+    shell.envs(
+        command
+            .get_envs()
+            .filter_map(|(name, value)| Some((name, value?))),
+    );
+    let counts = ran(shell.env_remove("KINFOLIO_WINDOWS_RULES"))
+        .succeeded()
+        .stdout;
+    counts.split_whitespace().nth(1).unwrap().parse().unwrap()
+}
+
+#[test]
+fn importing_a_folder_again_reads_only_what_has_changed() {
+    for options in [&["import"][..], &["import", "--in-place"]] {
+        let pc = Household::found();
+        let folder = pc.folder("home/Pictures");
+        fill(&folder);
+        let import = |more: &[&str]| {
+            let receipt = on_linux(&pc, &[options, more, &["--json"]].concat(), &folder);
+            let receipt = receipt.succeeded().json();
+            ["added", "duplicate", "trashed", "mended"].map(|name| receipt[name].as_u64().unwrap())
+        };
+        assert_eq!(import(&[]), [PHOTOS, 0, 0, 0]);
+
+        let large = folder.join("Italy/notes.bin");
+        put(&large, &vec![7; LARGE_BYTES]);
+        assert!(bytes_read_by(pc.command(options).arg(&folder)) > LARGE_BYTES);
+        assert!(bytes_read_by(pc.command(options).arg(&folder)) < LARGE_BYTES);
+        fs::remove_file(large).unwrap();
+        put(&folder.join("Spain/new.png"), &picture(100));
+        assert_eq!(import(&[]), [1, PHOTOS, 0, 0]);
+
+        // All that an import does for a duplicate still happens.
+        pc.json(["edit", &id_of(0), "--trash", "on"]);
+        assert_eq!(import(&["--album", "All"]), [0, PHOTOS + 1, 1, 0]);
+        assert_eq!(pc.json(["search", "album:All"])["total"], PHOTOS);
+        pc.json(["purge", &id_of(0), "--yes", "--last-copy", &id_of(0)]);
+        let is_copied = pc.blob(&id_of(1)).exists();
+        if is_copied {
+            harness::library::flip(&pc.blob(&id_of(1)));
+        }
+        assert_eq!(import(&[]), [1, PHOTOS, 0, u64::from(is_copied)]);
+        assert_eq!(import(&[]), [0, PHOTOS + 1, 0, 0]);
+    }
+}
+
 /// A share whose server can stop answering.
 struct Share {
     server: Child,

@@ -29,10 +29,10 @@ const WORKERS: [(&str, bool, &str); 6] = [
         "Essential",
         false,
         "Carrying CatalogFollower Checking Counting DeviceEvents DrawingLeftovers \
-        Expiring Fetching FindingGaps FinishingRemovals FollowingFiles FromDevices Hashing IndexFollower Joining \
+        Expiring Fetching FindingGaps FinishingRemovals FromDevices Hashing IndexFollower Joining \
         KeepingCopies Ledger LocatingFolders Measuring Migrating NewBlocks Purging ReadingContents \
         RecordingBackupChoice Regrouping ComparingLinks NarrowingShows RemovingLinkFiles Repairing \
-        RepeatingPurges SettingsFollower Voting Watching WatchingDamage",
+        RecordingFiles RepeatingPurges Scanning SettingsFollower Voting Watching WatchingDamage",
     ),
 ];
 

@@ -210,13 +210,13 @@ async fn read_file<T: DeserializeOwned + PartialEq>(
     file: LedgerFile<'_>,
     is_thorough: bool,
 ) -> Result<Option<Vec<T>>> {
-    let parse = |copies: &[kinfolio_backup_store::StoredCopy]| {
+    let parse = |copies: &[kinfolio_backup_store::StoredLedgerFile]| {
         let intact = copies.iter().filter_map(|copy| copy.bytes.as_ref());
         Vec::from_iter(intact.filter_map(|bytes| serde_json::from_slice(bytes).ok()))
     };
-    let mut copies = store.first_copies(file).await.map_err(store_error)?;
+    let mut copies = store.read_primaries(file).await.map_err(store_error)?;
     if is_thorough || parse(&copies).len() < copies.len() {
-        copies.extend(store.spare_copy(file).await.map_err(store_error)?);
+        copies.extend(store.read_spare(file).await.map_err(store_error)?);
     }
     let mut found: Vec<T> = parse(&copies);
     found.dedup();

@@ -12,10 +12,10 @@
 //! This module joins branches. It has no part in adding a new device to a household, which is also called joining.
 
 mod adopting;
-mod held;
 pub mod news;
 mod reading;
 mod stored_branches;
+mod waiting_parts;
 
 pub use adopting::{
     Adopter, Findings, RESTORE_AUTHOR, WaitReason, Waiting, empty_copy, ledger_has,

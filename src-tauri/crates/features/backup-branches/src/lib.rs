@@ -294,7 +294,7 @@ fn parents_first(entries: &[Entry]) -> Vec<&Entry> {
 
 /// Whether the backup has the spare of a branch's first segment.
 async fn has_spare(store: &BackupStore, folder: Option<&str>) -> Result<bool> {
-    let spare = store.spare_copy(LedgerFile::Segment(folder, 0)).await;
+    let spare = store.read_spare(LedgerFile::Segment(folder, 0)).await;
     Ok(spare.map_err(store_error)?.is_some())
 }
 

@@ -137,7 +137,7 @@ pub async fn read(
     range: &BranchRange,
     number: u64,
 ) -> Result<Option<Excerpt>> {
-    let Some(mut excerpts) = intact_copies(store, range, number, false).await? else {
+    let Some(mut excerpts) = intact_excerpts(store, range, number, false).await? else {
         return Ok(None);
     };
     let backup = store.local_name();
@@ -147,7 +147,7 @@ pub async fn read(
 
 /// The intact copies of a segment, with the copy that reaches furthest last. The list is empty if all are damaged, and
 /// `None` if the segment is missing. The spare replaces a damaged copy, and with `is_thorough` also a missing copy.
-pub async fn intact_copies(
+pub async fn intact_excerpts(
     store: &BackupStore,
     range: &BranchRange,
     number: u64,
@@ -155,14 +155,14 @@ pub async fn intact_copies(
 ) -> Result<Option<Vec<Excerpt>>> {
     let folder = range.folder();
     let file = LedgerFile::Segment(folder.as_deref(), number);
-    let copies = store.first_copies(file).await.map_err(store_error)?;
+    let copies = store.read_primaries(file).await.map_err(store_error)?;
     let mut excerpts = Vec::new();
     for bytes in copies.iter().filter_map(|copy| copy.bytes.clone()) {
         excerpts.extend(decode(store, number, bytes)?);
     }
     let mut is_stored = !copies.is_empty();
     if excerpts.len() < copies.len() || copies.is_empty() && is_thorough {
-        let spare = store.spare_copy(file).await.map_err(store_error)?;
+        let spare = store.read_spare(file).await.map_err(store_error)?;
         // Even a damaged spare shows that the ledger does not end here.
         is_stored |= spare.is_some();
         if let Some(bytes) = spare.and_then(|spare| spare.bytes) {
@@ -180,7 +180,7 @@ pub async fn intact_spare(
     number: u64,
 ) -> Result<Option<Excerpt>> {
     let folder = range.folder();
-    let spare = store.spare_copy(LedgerFile::Segment(folder.as_deref(), number));
+    let spare = store.read_spare(LedgerFile::Segment(folder.as_deref(), number));
     match spare
         .await
         .map_err(store_error)?
@@ -241,7 +241,7 @@ pub async fn last_where(
     is_below: impl Fn(&Block) -> bool,
 ) -> Result<u64> {
     let accepts = async |number| {
-        let excerpts = intact_copies(store, range, number, false)
+        let excerpts = intact_excerpts(store, range, number, false)
             .await?
             .unwrap_or_default();
         let mut first = excerpts

@@ -1,5 +1,5 @@
 //! Remembers which files a backup's folder contained, in order to notice when another disk or an empty mount point has
-//! taken its place. `mark.rs` creates the [`Guard`] and says when it is checked.
+//! taken its place. `marker.rs` creates the [`Guard`] and says when it is checked.
 
 use std::path::PathBuf;
 use std::sync::Arc;

@@ -148,7 +148,7 @@ impl BackupStore {
         }
         // A folder marker under its real name makes the backup unencrypted, even without any photos. Otherwise the next
         // opening could choose differently.
-        if self.is_folder() && self.has(&Path::from(crate::mark::MARK)).await? {
+        if self.is_folder() && self.has(&Path::from(crate::marker::MARKER)).await? {
             return Ok(Contents::Plain);
         }
         // Only Kinfolio's folders count, because the user may keep other data beside them.

@@ -7,7 +7,7 @@
 //! - `README.txt` and `rescue-originals.py` are for people without Kinfolio. They are never encrypted or hidden.
 //! - `encrypted` exists only in an encrypted backup, and holds that word, encrypted. Its name is not hidden
 //!   (`key_check.rs`).
-//! - `kinfolio-backup` is the marker of a folder (`mark.rs`).
+//! - `kinfolio-backup` is the marker of a folder (`marker.rs`).
 //! - `originals/aa/bb/<id>` is an original, byte for byte. `<id>` is its SHA-256, and `aa` and `bb` are the first two
 //!   pairs of digits. If the photo was purged and added again, `-<generation>` follows: the height of the block that
 //!   purged it, in decimal without leading zeros (`original.rs`).
@@ -19,7 +19,7 @@
 //! - `epochs/<number>` and `forks/<number>` are entries about such branches (`backup-branches/entries.rs`).
 //! - `spare/<name>` is a second copy of the segment or entry `<name>` (`spare.rs`).
 //! - `pending/<label>` is a bundle of edits that are not decided yet (`bundle.rs`).
-//! - `checkpoints/<number>` and `catalogues/<height>-<sha256>` are no longer written (`old_checkpoints.rs`).
+//! - `checkpoints/<number>` and `catalogues/<height>-<sha256>` are no longer written (`old_catalogs.rs`).
 //! - `voter/<id>/key` and `voter/<id>/<epoch>/<height>` are the public key (32 bytes) and the votes of a backup that
 //!   votes (`register.rs`).
 //! - `replaced-keys/<key id>` is the notice about a replaced key (`replaced_keys.rs`).

@@ -18,7 +18,7 @@ use ring::digest::{Context, SHA256};
 use crate::encryption::{BackupKeys, HEADER_BYTES, SEALED, TAG_BYTES};
 use crate::error::BackupStoreError;
 use crate::layout::{CHUNK_BYTES, LedgerFile, OriginalId, object_path};
-use crate::old_checkpoints::manifest_path;
+use crate::old_catalogs::manifest_path;
 use crate::store::BackupStore;
 
 /// The first bytes of segments and votes.
@@ -27,8 +27,8 @@ const LEDGER_MAGIC: &[u8] = b"kinfolio";
 /// An upper bound for the length of a segment. A longer object is not read into memory.
 const SEGMENT_BYTES_MAX: u64 = 80 << 20;
 
-/// An upper bound for the number of checkpoints in an old backup. Manifests with lower numbers are expected.
-const CHECKPOINTS_MAX: u64 = 4096;
+/// An upper bound for the number of catalogues in an old backup. Manifests with lower numbers are expected.
+const OLD_CATALOGS_MAX: u64 = 4096;
 
 /// The objects of a backup that the caller can account for. [`BackupStore::expected`] creates this set.
 #[derive(Debug)]
@@ -120,8 +120,12 @@ impl BackupStore {
             backup: self.clone(),
             names: HashSet::new(),
         };
-        let manifests = (0..CHECKPOINTS_MAX).map(manifest_path);
-        let others = [crate::mark::MARK, crate::unconditional::MARKER, "pending"];
+        let manifests = (0..OLD_CATALOGS_MAX).map(manifest_path);
+        let others = [
+            crate::marker::MARKER,
+            crate::unconditional::MARKER,
+            "pending",
+        ];
         for name in manifests.chain(others.map(Path::from)) {
             expected.add(&name);
         }

@@ -63,7 +63,7 @@ impl BackupStore {
         if self.create_file(file, bytes.clone()).await? {
             return Ok(Segment::Created);
         }
-        let existing = self.first_copies(file).await?;
+        let existing = self.read_primaries(file).await?;
         if existing.is_empty()
             || existing
                 .iter()

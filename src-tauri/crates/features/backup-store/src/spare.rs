@@ -16,7 +16,7 @@ use crate::store::BackupStore;
 
 /// One stored copy of a [`LedgerFile`].
 #[derive(Clone, Debug)]
-pub struct StoredCopy {
+pub struct StoredLedgerFile {
     /// The decrypted content. `None` if the copy cannot be read or decrypted.
     pub bytes: Option<Bytes>,
     /// Whether the disk has failed to read the copy. The stored bytes may then still be intact.
@@ -52,10 +52,10 @@ impl BackupStore {
     }
 
     /// The copies of a file other than its spare: none, one, or several if [`BackupStore::has_own_segments`].
-    pub async fn first_copies(
+    pub async fn read_primaries(
         &self,
         file: LedgerFile<'_>,
-    ) -> Result<Vec<StoredCopy>, BackupStoreError> {
+    ) -> Result<Vec<StoredLedgerFile>, BackupStoreError> {
         self.ensure_mounted()?;
         let real_name = file.path();
         let mut copies = Vec::new();
@@ -69,10 +69,10 @@ impl BackupStore {
     }
 
     /// The spare of a file, or `None` if it has none.
-    pub async fn spare_copy(
+    pub async fn read_spare(
         &self,
         file: LedgerFile<'_>,
-    ) -> Result<Option<StoredCopy>, BackupStoreError> {
+    ) -> Result<Option<StoredLedgerFile>, BackupStoreError> {
         let real_name = file.spare();
         self.read_copy(real_name.clone(), self.stored_name(&real_name))
             .await
@@ -83,7 +83,7 @@ impl BackupStore {
         &self,
         real_name: Path,
         stored_name: Path,
-    ) -> Result<Option<StoredCopy>, BackupStoreError> {
+    ) -> Result<Option<StoredLedgerFile>, BackupStoreError> {
         let read = self.read_raw(&real_name, &stored_name).await;
         let is_unreadable = matches!(read, Err(BackupStoreError::Failed { .. }));
         let bytes = match read.and_then(|stored| self.decrypt(&real_name, stored)) {
@@ -97,7 +97,7 @@ impl BackupStore {
             }
             Err(error) => return Err(error),
         };
-        Ok(Some(StoredCopy {
+        Ok(Some(StoredLedgerFile {
             bytes,
             is_unreadable,
             real_name,
@@ -106,7 +106,11 @@ impl BackupStore {
     }
 
     /// Overwrites a damaged copy with `bytes`.
-    pub async fn rewrite(&self, copy: &StoredCopy, bytes: Bytes) -> Result<(), BackupStoreError> {
+    pub async fn rewrite(
+        &self,
+        copy: &StoredLedgerFile,
+        bytes: Bytes,
+    ) -> Result<(), BackupStoreError> {
         self.ensure_mounted()?;
         let sealed = self.encrypt(&copy.real_name, bytes)?;
         let put = self.store.put(&copy.stored_name, sealed.into()).await;

@@ -41,7 +41,7 @@ pub struct BackupStore {
     pub(crate) folder: Option<PathBuf>,
     /// The cloud, if the backup is in one.
     pub(crate) cloud: Option<Arc<Cloud>>,
-    /// What the local folder must contain to still be this backup (`mark.rs`).
+    /// What the local folder must contain to still be this backup (`marker.rs`).
     pub(crate) guard: Option<Arc<Guard>>,
     /// See [`BackupStore::opening`].
     opening: u64,

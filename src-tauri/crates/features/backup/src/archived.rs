@@ -3,6 +3,8 @@
 //!
 //! A restore cannot read an archived original, so it makes no photo safe. It is not uploaded again either, because the
 //! same lifecycle rule would archive the new copy.
+//!
+//! This is a file and no value in the device store: without it, archived originals count as safe until the next check.
 
 use std::collections::BTreeSet;
 use std::path::Path;

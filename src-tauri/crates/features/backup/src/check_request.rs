@@ -1,34 +1,34 @@
 //! Remembers across restarts that a backup must be checked with a sample of its originals.
 //!
-//! The request is a file in the library's folder, one for each backup disk. `checking` saves its progress in that file,
-//! and deletes the file when the check is complete.
-
-use std::path::{Path, PathBuf};
+//! The request is a value in the device store, one for each backup disk. `checking` saves its progress in that value,
+//! and removes it when the check is complete. If it is lost, the next scrub requests a check again. The lengths of all
+//! originals are checked without a request, whenever the backup is opened.
 
 use kinfolio_core::backup_name::disk_of;
-use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
+use kinfolio_device_store::Value;
+use kinfolio_node::Height;
 
 use crate::Backup;
 
 /// Requests a check of the backup with this name from the first original on, and wakes the worker `Checking`.
 pub(crate) fn request_check(backup: &Backup, name: &str) {
-    let file = StateFile::text(path(backup.layout(), name));
-    if let Err(error) = file.write(&String::new()) {
+    if let Err(error) = request(backup.layout(), name).write(&None) {
         tracing::warn!(%error, "cannot save that a backup must be checked");
     }
     backup.connection().notify_disk_change();
 }
 
-/// The file that exists while a check of the backup with this name is requested.
-pub(crate) fn path(layout: &Layout, name: &str) -> PathBuf {
-    for_disk(&layout.backup_check(), name)
+/// The value that exists while a check of the backup with this name is requested. It has the block that the check has
+/// reached, if it has begun.
+pub(crate) fn request(layout: &Layout, name: &str) -> Value<Option<Height>> {
+    layout.store().json(&for_disk("backup-check", name))
 }
 
-/// The variant of a state file for the backup with this name. Each further disk has its id as the file's extension.
-pub(crate) fn for_disk(file: &Path, name: &str) -> PathBuf {
+/// The name under which `value` is stored for the backup `name`. Each further disk has its id after a dot.
+pub(crate) fn for_disk(value: &str, name: &str) -> String {
     match disk_of(name) {
-        None => file.to_path_buf(),
-        Some(disk) => file.with_extension(disk),
+        None => value.to_owned(),
+        Some(disk) => format!("{value}.{disk}"),
     }
 }

@@ -19,10 +19,8 @@ use futures_util::{StreamExt, stream};
 use kinfolio_backup_branches::{as_store_error, store_error};
 use kinfolio_backup_store::{BackupStore, BackupStoreError, Inventory, OriginalId, RemarkKind};
 use kinfolio_catalog::{BackupFolder, Cursor, FileHash, LibraryEdit};
-use kinfolio_common::files;
 use kinfolio_core::backup_name::address_of;
-use kinfolio_core::error::{IoContext, Result};
-use kinfolio_core::folder::files::StateFile;
+use kinfolio_core::error::Result;
 use kinfolio_core::known_backup::KnownBackup;
 use kinfolio_core::projection::updating;
 use kinfolio_core::tasks::power;
@@ -187,10 +185,9 @@ async fn check(
         updating::update(backup).await?;
     }
     let name = store.to_string();
-    let path = check_request::path(backup.layout(), &name);
-    let progress = StateFile::json(path.clone());
+    let request = check_request::request(backup.layout(), &name);
     // `None` if no check is requested, and `Some(None)` if a requested check has no progress yet.
-    let sampled_to = path.exists().then(|| progress.read_cache());
+    let sampled_to = request.read()?;
     let inventory = store.inventory().await.map_err(store_error)?;
     if backup.may_record() {
         losses::take_back(backup, &name, &inventory).await?;
@@ -222,12 +219,15 @@ async fn check(
         if std::mem::replace(&mut seen, upto) == upto {
             break;
         }
-        if let Some(height) = seen.height.filter(|_| is_due) {
-            progress.write_cache(&height);
+        if is_due
+            && seen.height.is_some()
+            && let Err(error) = request.write(&seen.height)
+        {
+            tracing::warn!(%error, "a part of the backup will be checked again after a restart");
         }
     }
     if sampled_to.is_some() {
-        files::remove_file(&path).doing("remove", &path)?;
+        request.remove()?;
     }
     match lost {
         0 => tracing::info!(bucket = name, "checked the backup: nothing is missing"),

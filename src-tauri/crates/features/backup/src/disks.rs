@@ -24,10 +24,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use kinfolio_backup_branches::store_error;
 use kinfolio_backup_store::BackupStore;
 use kinfolio_catalog::FileHash;
-use kinfolio_common::files;
 use kinfolio_core::backup_name::address_of;
 use kinfolio_core::copies::copy_counts::{CopyCounts, OnDisk};
-use kinfolio_core::error::{IoContext, LibraryError, Result};
+use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::folder::layout::Layout;
 use kinfolio_core::household::settings::settings;
 use kinfolio_core::known_backup::KnownBackup;
@@ -110,7 +109,7 @@ async fn write_marker(
         return Ok(None);
     }
     marker.address = backup.connection().chosen_address();
-    let is_damaged = !matches!(store.mark().await, Ok(None));
+    let is_damaged = !matches!(store.marker().await, Ok(None));
     let is_written = marker.write(store, is_damaged).await?;
     let address = marker.address.clone().unwrap_or_else(|| store.to_string());
     Ok(is_written.then(|| marker.name(&address)))
@@ -178,8 +177,7 @@ pub async fn replace_disk(backup: &Backup, old: Option<&str>) -> Result<()> {
         .all(|disk| disk != FIRST_DISK || old == Some(FIRST_DISK));
     if is_first {
         // Otherwise the new disk would be reported as an older copy of the old one.
-        let progress = backup.layout().backup_ledger();
-        files::ignore_missing(files::remove_file(&progress)).doing("remove", &progress)?;
+        segment_position::forget_progress(backup.layout(), &address)?;
         connection.forget_disk_name();
     }
     start_backup(backup, &new, is_first).await

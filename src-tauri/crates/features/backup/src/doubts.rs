@@ -4,6 +4,8 @@
 //!
 //! For example, somebody erases the backup's disk and unplugs it. From then on it looks like any disk in a drawer, so
 //! only this memory keeps the status from turning green. `losses` and `ledger_files` raise and end the doubts.
+//!
+//! A disk that is away cannot be asked again, so this is a file and no value in the device store.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;

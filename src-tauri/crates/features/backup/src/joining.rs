@@ -14,7 +14,7 @@ use kinfolio_backup_branches::joining::{
 };
 use kinfolio_backup_branches::{BranchRange, as_store_error, newest_branch, segments, store_error};
 use kinfolio_backup_store::{BackupStore, BackupStoreError};
-use kinfolio_catalog::Held;
+use kinfolio_catalog::WaitingRecord;
 use kinfolio_core::error::Result;
 use kinfolio_core::household::standing;
 use kinfolio_core::outsiders::Guard;
@@ -181,7 +181,7 @@ async fn adopt_new_work(
         // Waiting work and the names of its devices are kept in memory only. While there is any, the saved progress is
         // invalid, so that the next start finds them again.
         let is_done = others.findings.waiting.is_empty()
-            && held_from_other_branches(backup).await?.is_empty();
+            && waiting_from_other_branches(backup).await?.is_empty();
         knowledge.update(&name, |known| {
             known.read_for = if is_done { state } else { String::new() };
             known.adopted = progress(others);
@@ -302,7 +302,7 @@ async fn report(backup: &Backup, store: &BackupStore, others: &OtherBranches) ->
     let dismissed = connection.local().get().dismissed;
     let mut late = BTreeMap::new();
     let names = BTreeMap::from_iter(backup.projection().view().devices()?);
-    for held in held_from_other_branches(backup).await? {
+    for held in waiting_from_other_branches(backup).await? {
         if !dismissed.contains(&held.change.id.to_string()) {
             let name = names.get(&held.author).cloned();
             let name = name.unwrap_or_else(|| others.findings.name(held.author));
@@ -326,8 +326,8 @@ async fn report(backup: &Backup, store: &BackupStore, others: &OtherBranches) ->
 }
 
 /// The changes from other branches that the guard has held.
-async fn held_from_other_branches(backup: &Backup) -> Result<Vec<Held>> {
-    let read = backup.read(|view| Ok(view.held(|change| change.is_adopted)?));
+async fn waiting_from_other_branches(backup: &Backup) -> Result<Vec<WaitingRecord>> {
+    let read = backup.read(|view| Ok(view.waiting(|change| change.is_adopted)?));
     let mut all = read.await?;
     all.retain(|held| !held.edits.is_empty());
     Ok(all)
@@ -348,7 +348,7 @@ pub async fn settle_late_changes(backup: &Backup, device: DeviceId, accepts: boo
     let mut others = backup.state.other_branches.lock().await;
     adopt_and_report(backup, &store, &mut others, None).await?;
     let waiting = others.findings.waiting.get(&device);
-    let mut all_held = held_from_other_branches(backup).await?;
+    let mut all_held = waiting_from_other_branches(backup).await?;
     all_held.retain(|held| held.author == device);
     match (waiting, accepts) {
         (None, _) if all_held.is_empty() => return Ok(false),
@@ -358,9 +358,10 @@ pub async fn settle_late_changes(backup: &Backup, device: DeviceId, accepts: boo
             others.reset_progress();
         }
         (None, true) => {
-            let is_own =
-                move |_: &_, held: &Held| Ok(held.change.is_adopted && held.author == device);
-            kinfolio_core::writing::held::answer(backup, true, is_own).await?;
+            let is_own = move |_: &_, held: &WaitingRecord| {
+                Ok(held.change.is_adopted && held.author == device)
+            };
+            kinfolio_core::writing::waiting::answer(backup, true, is_own).await?;
         }
         (waiting, false) => {
             let keys = waiting.into_iter().flat_map(Waiting::dismissal_keys);

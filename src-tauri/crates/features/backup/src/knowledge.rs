@@ -1,6 +1,9 @@
 //! What this device has found out about the ledger in each backup, saved in `backup-ledgers.json`: its own forks, how
 //! far it has adopted other branches, and how far a rehearsal (a test that a restore would work) has come. The file
 //! spares requests after a restart. The names of the fields are its format.
+//!
+//! It is no value in the device store, because `leaves_out_history` decides whether photos are safe also while the
+//! backup is away, and `read_while_restored` cannot be found out again.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -67,8 +70,9 @@ pub(crate) struct BackupKnowledge {
     pub(crate) intact_before: Option<SystemTime>,
     /// The id that the operating system gave the backup's disk when it was last opened.
     pub(crate) disk: Option<String>,
-    /// Whether `old_checkpoints` has found or left the backup without checkpoints.
-    pub(crate) has_no_checkpoints: bool,
+    /// Whether `old_catalogs` has found or left the backup without old catalogues.
+    #[serde(rename = "has_no_checkpoints")]
+    pub(crate) has_no_old_catalogs: bool,
 }
 
 impl BackupKnowledge {

@@ -11,9 +11,9 @@
 
 use std::time::SystemTime;
 
-use kinfolio_backup_branches::segments::{decode, exists, intact_copies, last_where};
+use kinfolio_backup_branches::segments::{decode, exists, intact_excerpts, last_where};
 use kinfolio_backup_branches::{BranchRange, Entries, is_intact_entry, store_error};
-use kinfolio_backup_store::{BackupStore, Inventory, LedgerFile, StoredCopy};
+use kinfolio_backup_store::{BackupStore, Inventory, LedgerFile, StoredLedgerFile};
 use kinfolio_core::error::Result;
 use kinfolio_core::tasks::power;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
@@ -224,7 +224,7 @@ async fn count_segments(
     }
     let to = range.to.unwrap_or(Height::MAX);
     let last = last_where(store, range, |first| first.height() <= to).await?;
-    let copies = intact_copies(store, range, last, true).await?;
+    let copies = intact_excerpts(store, range, last, true).await?;
     let own = crate::ledger::own_hash(backup, to)?;
     let mut blocks = copies.iter().flatten().flat_map(Excerpt::blocks);
     if !blocks.any(|block| Some(block.hash()) == own) {
@@ -238,7 +238,7 @@ async fn count_segments(
 async fn confirm(backup: &Backup, store: &BackupStore, files: Vec<LedgerFile<'_>>) -> Result<bool> {
     let mut needs_repair = false;
     for file in files {
-        let is_intact = |copy: &StoredCopy| match (file, copy.bytes.clone()) {
+        let is_intact = |copy: &StoredLedgerFile| match (file, copy.bytes.clone()) {
             (_, None) => false,
             // An error means that a newer version has written the segment, which is no damage.
             (LedgerFile::Segment(_, number), Some(bytes)) => {
@@ -246,11 +246,11 @@ async fn confirm(backup: &Backup, store: &BackupStore, files: Vec<LedgerFile<'_>
             }
             (_, Some(bytes)) => is_intact_entry(file, &bytes),
         };
-        let first = store.first_copies(file).await.map_err(store_error)?;
+        let first = store.read_primaries(file).await.map_err(store_error)?;
         if first.iter().any(is_intact) {
             continue;
         }
-        let spare = store.spare_copy(file).await.map_err(store_error)?;
+        let spare = store.read_spare(file).await.map_err(store_error)?;
         if !spare.as_ref().is_some_and(is_intact) {
             note_gap(backup, store)?;
             return Ok(false);

@@ -45,7 +45,7 @@ mod metered;
 mod moving;
 mod new_blocks;
 mod new_versions;
-mod old_checkpoints;
+mod old_catalogs;
 mod origin;
 mod original_check;
 mod pace;

@@ -2,6 +2,9 @@
 //!
 //! The most important fact is where the folder is. A disk that is carried over, or a network share, has another path or
 //! drive letter on each PC, so the household's settings cannot say that.
+//!
+//! The file is no value in the device store. While the backup's disk is away, only this file says which folders in
+//! place are on that same disk, and so have no second copy there.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Component, Path, PathBuf};

@@ -204,7 +204,7 @@ impl Marker {
             let error = std::io::Error::other(error);
             LibraryError::io("write", "the backup's marker".as_ref(), error)
         })?;
-        let written = store.set_mark(bytes.into(), replaces).await;
+        let written = store.set_marker(bytes.into(), replaces).await;
         written.map_err(store_error)
     }
 
@@ -220,7 +220,7 @@ impl Marker {
 
 /// The backup's marker. `None` if it has none that can be read.
 pub(crate) async fn read_marker(store: &BackupStore) -> Result<Option<Marker>> {
-    match store.mark().await {
+    match store.marker().await {
         Ok(marker) => Ok(marker
             .and_then(|marker| serde_json::from_slice(&marker).ok())
             .filter(Marker::has_id)),

@@ -6,16 +6,16 @@
 
 use kinfolio_catalog::{FileHash, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::folder::files::StateFile;
+use kinfolio_device_store::Value;
 
 use crate::Backup;
 
 /// The lower and upper limit of how many new versions need no question. In between, it is a tenth of the photos.
 const FREE_VERSIONS: (u64, u64) = (10, 300);
 
-/// The file that says how many versions the library had when a person last agreed on this device.
-fn file(backup: &Backup) -> StateFile<u64> {
-    StateFile::json(backup.layout().versions_allowed())
+/// How many versions the library had when a person last agreed on this device.
+fn agreed(backup: &Backup) -> Value<u64> {
+    backup.layout().store().json("versions-allowed")
 }
 
 /// Whether further new versions have to wait until a person agrees. It blocks.
@@ -25,8 +25,8 @@ pub(crate) fn needs_consent(backup: &Backup, view: &View) -> Result<bool> {
     if versions <= free {
         return Ok(false);
     }
-    // Without the file, people are asked again.
-    let allowed = file(backup).read().ok().flatten().unwrap_or(0);
+    // If the answer is lost, people are asked again.
+    let allowed = agreed(backup).read().ok().flatten().unwrap_or(0);
     Ok(versions > allowed + free)
 }
 
@@ -63,8 +63,8 @@ pub(crate) fn has_picture(view: &View, name: &str, id: &FileHash) -> Result<bool
 /// # Errors
 /// The catalogue cannot be read, or the answer cannot be saved.
 pub async fn allow_new_versions(backup: &Backup) -> Result<()> {
-    let file = file(backup);
-    let save = move |view: &View| file.write(&view.count_other_versions()?);
+    let agreed = agreed(backup);
+    let save = move |view: &View| Ok(agreed.write(&view.count_other_versions()?)?);
     backup.read(save).await?;
     backup.state.versions_allowed.send_replace(());
     Ok(())

@@ -24,7 +24,7 @@ use tokio::sync::watch;
 use crate::disks::{MarkerState, ensure_marker};
 use crate::error::BackupError;
 use crate::metered::transfer_kind;
-use crate::old_checkpoints::OldCheckpoints;
+use crate::old_catalogs::OldCatalogs;
 use crate::restore::{self, RestoreError};
 use crate::work::Work;
 use crate::{Backup, bundles, check_request, checking, ledger, ledger_files};
@@ -265,7 +265,7 @@ async fn complete_ledger(
 /// The worker that does the requested rehearsals and repairs.
 #[derive(Default)]
 pub(crate) struct Rehearsing {
-    old_checkpoints: OldCheckpoints,
+    old_catalogs: OldCatalogs,
 }
 
 impl Worker<Backup> for Rehearsing {
@@ -294,7 +294,7 @@ impl Worker<Backup> for Rehearsing {
             return Ok(Next::Change);
         }
         if backup.may_record() {
-            self.old_checkpoints.delete_once(backup, &store).await;
+            self.old_catalogs.delete_once(backup, &store).await;
         }
         // It cannot write the files of another branch again, so it stores their work in a branch of its own.
         let must_continue = has_gap && !ledger_files::needed_of_others(backup, &store).is_empty();

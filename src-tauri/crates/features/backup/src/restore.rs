@@ -23,7 +23,7 @@ mod unrecorded;
 use std::path::Path;
 
 use kinfolio_backup_branches::joining::OwnChain;
-use kinfolio_backup_branches::segments::intact_copies;
+use kinfolio_backup_branches::segments::intact_excerpts;
 use kinfolio_backup_branches::{BranchRange, Entries, newest_branch, store_error, with_forks};
 use kinfolio_backup_store::{BackupStore, Contents};
 use kinfolio_catalog::{Cursor, FileHash};
@@ -346,7 +346,7 @@ async fn open_with_key(store: BackupStore, key: &RecoveryKey) -> Result<BackupSt
     let store = store.with_keys(seal_for(key), contents == Contents::Encrypted);
     store.reach_read_only().await.map_err(store_error)?;
     // Damage is reported later, where the data is needed.
-    let first = intact_copies(&store, &BranchRange::FIRST, 0, true).await;
+    let first = intact_excerpts(&store, &BranchRange::FIRST, 0, true).await;
     let has_nothing = matches!(first, Ok(None)) && !store.has_data().await.map_err(store_error)?;
     if has_nothing {
         let backup = store.to_string();

@@ -5,16 +5,15 @@
 //! the disk was replaced by an older copy, or somebody has deleted files. The device then reports that, writes the
 //! segments again, and has the originals checked.
 
-use std::fs;
-use std::time::UNIX_EPOCH;
-
-use kinfolio_backup_branches::segments::{SegmentError, exists, intact_copies, read};
+use kinfolio_backup_branches::segments::{SegmentError, exists, intact_excerpts, read};
 use kinfolio_backup_branches::{BranchRange, Fork, branch_ranges, with_forks};
 use kinfolio_backup_store::BackupStore;
 use kinfolio_core::error::Result;
-use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
+use kinfolio_device_store::Value;
+use kinfolio_environment::now_ms;
 use kinfolio_node::{BlockHash, EpochId, Height};
+use serde::{Deserialize, Serialize};
 
 use crate::check_request::{self, for_disk};
 use crate::work::Work;
@@ -67,7 +66,7 @@ pub(crate) async fn find_position(
     let mut first = None;
     // Damaged segments at the end are skipped. They may lie behind the point at which this chain has left the branch.
     while let Some(number) = last {
-        first = intact_copies(store, range, number, false)
+        first = intact_excerpts(store, range, number, false)
             .await?
             .unwrap_or_default()
             .pop();
@@ -128,14 +127,20 @@ async fn last_between(
     Ok(existing)
 }
 
-/// How far a backup reached when this device last wrote to it. Each disk has its own file.
+/// How far a backup reached when this device last wrote to it. Each disk has its own value in the device store. The
+/// names of the fields are its format.
+#[derive(Serialize, Deserialize)]
 pub(crate) struct SavedProgress {
+    /// The name of the backup.
+    backup: String,
     /// The name of the branch.
     branch: String,
     /// The number of the last segment that existed on the branch.
     pub(crate) last_segment: u64,
     /// The height after the last block of that segment.
     pub(crate) next: Height,
+    /// When this was saved, in Unix milliseconds.
+    saved_ms: Option<i64>,
 }
 
 /// The saved progress of this backup, if it is on the branch of `range`.
@@ -144,45 +149,40 @@ pub(crate) fn saved_progress(
     store: &BackupStore,
     range: &BranchRange,
 ) -> Option<SavedProgress> {
-    let of_backup = read_progress(backup, store);
+    let of_backup = read_progress(backup.layout(), &store.to_string());
     of_backup.filter(|saved| saved.branch == range.name())
 }
 
 /// The branch of the saved progress. `None` for the first branch, and without saved progress.
 pub(crate) fn saved_branch(backup: &Backup, store: &BackupStore) -> Option<EpochId> {
-    read_progress(backup, store)?.branch.parse().ok()
+    let saved = read_progress(backup.layout(), &store.to_string())?;
+    saved.branch.parse().ok()
 }
 
-/// Reads the file. Its lines are the backup's name, the branch, the next segment and the next block.
-fn read_progress(backup: &Backup, store: &BackupStore) -> Option<SavedProgress> {
-    let name = store.to_string();
-    let text = StateFile::text(for_disk(&backup.layout().backup_ledger(), &name)).read_cache()?;
-    let mut lines = text.lines();
-    let address = lines.next()?;
-    let branch = lines.next()?.to_owned();
-    let number: u64 = lines.next()?.parse().ok()?;
-    let next = lines.next()?.parse().ok()?;
-    let last = number.checked_sub(1)?;
-    (address == name).then_some(SavedProgress {
-        branch,
-        last_segment: last,
-        next,
-    })
+/// The value for the disk with this name. The first disks of all addresses share one.
+fn progress_value(layout: &Layout, name: &str) -> Value<SavedProgress> {
+    layout.store().json(&for_disk("backup-progress", name))
 }
 
-/// Whether there is saved progress for a backup at this address.
+/// The saved progress of the backup with this name. A store that cannot be read counts as empty.
+fn read_progress(layout: &Layout, name: &str) -> Option<SavedProgress> {
+    let saved = progress_value(layout, name).read().ok().flatten();
+    saved.filter(|saved| saved.backup == name)
+}
+
+/// Whether there is saved progress for the first disk at this address.
 pub(crate) fn has_saved_progress(layout: &Layout, address: &str) -> bool {
-    let text = StateFile::text(layout.backup_ledger())
-        .read_cache()
-        .unwrap_or_default();
-    text.lines().next() == Some(address)
+    read_progress(layout, address).is_some()
+}
+
+/// Forgets the progress of the first disk at this address.
+pub(crate) fn forget_progress(layout: &Layout, address: &str) -> Result<()> {
+    Ok(progress_value(layout, address).remove()?)
 }
 
 /// When the progress of the backup with this name was last saved, in Unix milliseconds.
 pub(crate) fn saved_at_ms(layout: &Layout, name: &str) -> Option<i64> {
-    let metadata = fs::metadata(for_disk(&layout.backup_ledger(), name)).ok()?;
-    let since = metadata.modified().ok()?.duration_since(UNIX_EPOCH).ok()?;
-    i64::try_from(since.as_millis()).ok()
+    progress_value(layout, name).read().ok()??.saved_ms
 }
 
 /// Whether a backup without a marker has the last segment that was saved for its address. It is then taken for the same
@@ -199,7 +199,7 @@ pub(crate) async fn matches_saved_progress(backup: &Backup, store: &BackupStore)
     }
 }
 
-/// Shows in the status and saves that `store` holds everything before `position`. If the file is lost, the position is
+/// Shows in the status and saves that `store` holds everything before `position`. If that is lost, the position is
 /// searched for again.
 ///
 /// Nothing is saved for a backup that the household has just left. Its progress would pass for that of the new backup,
@@ -220,15 +220,16 @@ pub(crate) fn save_progress(
     if !is_new || position.number == 0 {
         return;
     }
-    let address = store.to_string();
-    let path = for_disk(&backup.layout().backup_ledger(), &address);
-    let text = format!(
-        "{address}\n{}\n{}\n{}\n",
-        range.name(),
-        position.number,
-        position.next
-    );
-    StateFile::text(path).write_cache(&text);
+    let progress = SavedProgress {
+        backup: store.to_string(),
+        branch: range.name(),
+        last_segment: position.number - 1,
+        next: position.next,
+        saved_ms: Some(now_ms()),
+    };
+    if let Err(error) = progress_value(backup.layout(), &progress.backup).write(&progress) {
+        tracing::warn!(%error, "the end of the backup's ledger will be searched for after a restart");
+    }
 }
 
 /// The position after the last existing segment below the number `missing`. Everything from there on is written or

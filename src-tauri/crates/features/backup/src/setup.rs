@@ -70,7 +70,7 @@ pub struct OwnFolders {
 impl OwnFolders {
     /// Those of an open library.
     pub fn of(core: &Core) -> Self {
-        let folders = core.stores().in_place.folders().into_iter();
+        let folders = core.stores().folders.statuses().into_iter();
         let local = folders.filter(|status| !status.folder.disk.may_hang);
         Self {
             root: core.layout().root().to_owned(),

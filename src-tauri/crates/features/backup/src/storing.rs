@@ -130,7 +130,7 @@ impl Worker<Backup> for Storing {
         let arrivals = connection.status().map_or(0, |status| status.arrived)
             + repaired
             + backup.copies().downloads.borrow().here
-            + *backup.stores().in_place.arrivals().borrow();
+            + *backup.stores().folders.arrivals().borrow();
         if self.queue.len() == 0 && std::mem::replace(&mut self.arrivals, arrivals) != arrivals {
             self.queue.rescan_skipped();
         }
@@ -317,7 +317,7 @@ async fn upload_claimed(
 
 /// Whether an original is a file in place that cannot be read now. Its disk may come back, so that is no failure.
 fn is_file_away(backup: &Backup, id: &FileHash) -> bool {
-    backup.stores().in_place.contains(id) && !backup.stores().originals.can_read(id)
+    backup.stores().folders.contains(id) && !backup.stores().originals.can_read(id)
 }
 
 /// Uploads an original. If that fails because the local file is damaged, the file is repaired and uploaded again.

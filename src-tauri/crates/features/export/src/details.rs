@@ -9,8 +9,8 @@
 //! The XMP also lists the tags, people, ratings and places that people have removed. The original still contains them,
 //! so a removed tag would otherwise return when the export is imported into another library.
 //!
-//! This module writes no files. `copy.rs` embeds the details in a copy, and `run/writing.rs` writes the sidecars of an
-//! export.
+//! This module writes no files. `exported_file` embeds the details in a copy, and `run/writing.rs` writes the sidecars
+//! of an export.
 
 use std::collections::BTreeMap;
 use std::fs::File;

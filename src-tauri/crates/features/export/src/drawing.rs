@@ -1,5 +1,5 @@
-//! Draws JPEG copies of photos from their originals, with crops and other adjustments applied. `copy.rs` uses [`jpeg`]
-//! when the original must not leave the library or is edited. The viewer uses [`whole`] for large pictures.
+//! Draws JPEG copies of photos from their originals, with crops and other adjustments applied. `exported_file` uses
+//! [`jpeg`] when the original must not leave the library or is edited. The viewer uses [`whole`] for large pictures.
 //!
 //! A photo that needs more than 768 MiB to decode is listed as failed, and is not reduced. A raw file whose JPEG is
 //! smaller than its sensor gets a warning, and so does an animation, of which only the first frame is drawn.

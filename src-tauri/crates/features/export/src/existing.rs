@@ -17,7 +17,7 @@ use kinfolio_formats::xmp::writer::is_of_other;
 use kinfolio_stores::file_check::hash;
 
 use crate::Request;
-use crate::copy::{Content, PhotoCopy};
+use crate::exported_file::{Content, ExportedFile};
 use crate::purpose::{DRAWN, Purpose};
 
 /// A word in the mark of an original with embedded details: it was written for [`Purpose::Export`], so a drawn copy
@@ -45,7 +45,7 @@ pub(crate) enum Existing {
 
 /// What is at `path`, compared with `copy`. Returns `None` if the path has a file that must stay, or that cannot be
 /// read.
-pub(crate) fn classify(path: &Path, copy: &PhotoCopy, request: &Request) -> Option<Existing> {
+pub(crate) fn classify(path: &Path, copy: &ExportedFile, request: &Request) -> Option<Existing> {
     if path.symlink_metadata().is_err() {
         return Some(Existing::Nothing);
     }

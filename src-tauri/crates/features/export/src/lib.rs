@@ -1,5 +1,5 @@
-//! All ways in which photos leave a library. [`copy::make`] makes every copy, and the copy's [`Purpose`] says what it
-//! keeps. The copies then go to one of these:
+//! All ways in which photos leave a library. [`exported_file::make`] makes every copy, and the copy's [`Purpose`] says
+//! what it keeps. The copies then go to one of these:
 //!
 //! - an export ([`start`]), which is a job that writes them to a folder on this device;
 //! - a ZIP file, which [`zip()`] streams;
@@ -12,12 +12,12 @@
 //! photo and continues. An export does not survive a restart, but when it is repeated, it skips the files that are
 //! already there.
 
-pub mod copy;
 mod details;
 mod disk;
 mod drawing;
 mod error;
 mod existing;
+pub mod exported_file;
 mod for_others;
 mod hidden;
 mod list;

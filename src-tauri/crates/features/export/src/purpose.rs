@@ -1,4 +1,4 @@
-//! The table of what a copy keeps, depending on why the photo leaves the library. `copy.rs` applies it.
+//! The table of what a copy keeps, depending on why the photo leaves the library. `exported_file` applies it.
 //!
 //! The family's own export keeps everything, while a visitor of a link must not learn where a photo was taken or who is
 //! on it. Every way out names a [`Purpose`] instead of choosing for itself, so [`Purpose::keeps`] is the one place to
@@ -53,7 +53,7 @@ pub(crate) enum AsIs {
     All,
     /// Every file except edited pictures, which are drawn.
     Unedited,
-    /// No picture. `copy.rs` has the exceptions for videos and other files.
+    /// No picture. `exported_file` has the exceptions for videos and other files.
     Never,
 }
 

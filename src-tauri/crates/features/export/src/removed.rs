@@ -13,12 +13,15 @@ use kinfolio_replication::reading;
 use kinfolio_stores::metadata;
 
 use crate::Exporter;
-use crate::copy::{self, Content, PhotoCopy};
 use crate::details::Details;
+use crate::exported_file::{self, Content, ExportedFile};
 use crate::purpose::Purpose;
 
 /// Returns `copy`, or a cleaned one if `copy` is an original that would keep a removed position or caption.
-pub(crate) async fn without_removed(exporter: &Exporter, copy: PhotoCopy) -> Result<PhotoCopy> {
+pub(crate) async fn without_removed(
+    exporter: &Exporter,
+    copy: ExportedFile,
+) -> Result<ExportedFile> {
     if !matches!(copy.content, Content::Original) || copy.photo.metadata.kind == Kind::File {
         return Ok(copy);
     }
@@ -32,7 +35,7 @@ pub(crate) async fn without_removed(exporter: &Exporter, copy: PhotoCopy) -> Res
     {
         return Ok(copy);
     }
-    copy::cleaned(exporter, copy.photo, Purpose::Export).await
+    exported_file::cleaned(exporter, copy.photo, Purpose::Export).await
 }
 
 /// Whether the file itself has a position or caption that its photo has lost. The record cannot tell, because it also

@@ -18,11 +18,11 @@ use kinfolio_core::reading::{labels, near_misses, query};
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
-use crate::copy::{self, Content, PhotoCopy};
 use crate::details::sidecar_path;
 use crate::disk::device_of;
 use crate::error::ExportError;
 use crate::existing::{self, Existing};
+use crate::exported_file::{self, Content, ExportedFile};
 use crate::names::Names;
 use crate::progress::Progress;
 use crate::purpose::Purpose;
@@ -195,7 +195,7 @@ impl Export<'_> {
 
     /// Makes the copy of one file, and reports its warnings. Sets `name` to the file's name as soon as that is known,
     /// so that the caller can use it for an error.
-    async fn make_copy(&mut self, id: FileHash, name: &mut String) -> Result<PhotoCopy> {
+    async fn make_copy(&mut self, id: FileHash, name: &mut String) -> Result<ExportedFile> {
         let photo = self
             .unless_stopped(self.exporter.record(id, self.request.purpose))
             .await?;
@@ -204,7 +204,11 @@ impl Export<'_> {
         self.progress
             .change(|job| job.current = Some(photo.name.clone()));
         let mut copy = self
-            .unless_stopped(copy::make(self.exporter, photo, self.request.purpose))
+            .unless_stopped(exported_file::make(
+                self.exporter,
+                photo,
+                self.request.purpose,
+            ))
             .await?;
         if self.request.embed && self.request.purpose == Purpose::Export {
             copy = self
@@ -230,7 +234,7 @@ impl Export<'_> {
 
     /// The values of `{album}` with which the files of a photo are written. There is at least one value, which is empty
     /// if the photo is in no album.
-    fn albums(&self, copies: &[PhotoCopy]) -> Vec<String> {
+    fn albums(&self, copies: &[ExportedFile]) -> Vec<String> {
         let own_albums = copies.iter().flat_map(|copy| &copy.photo.albums);
         let smart = self
             .smart_albums
@@ -279,7 +283,7 @@ impl Export<'_> {
 fn choose_destinations(
     names: &mut Names,
     request: &Request,
-    copies: &[PhotoCopy],
+    copies: &[ExportedFile],
     album: &str,
 ) -> Vec<Destination> {
     let mut displaced = Vec::new();

@@ -24,8 +24,8 @@ use rawzip::ZipArchiveWriter;
 use rawzip::time::UtcDateTime;
 use tokio::sync::mpsc;
 
-use crate::copy::{self, PhotoCopy};
 use crate::error::ExportError;
+use crate::exported_file::{self, ExportedFile};
 use crate::names::Names;
 use crate::purpose::Purpose;
 use crate::template::Template;
@@ -151,14 +151,14 @@ impl<P: DownloadPermit> Zip<P> {
 
     /// Makes the copy of one file. Returns `None` if the file is unknown or excluded, or if the copy has failed. Only
     /// the last case is listed.
-    async fn make_copy(&mut self, id: FileHash) -> Result<Option<PhotoCopy>> {
+    async fn make_copy(&mut self, id: FileHash) -> Result<Option<ExportedFile>> {
         let Some((photo, purpose)) = self.permit.source(&self.exporter, id, self.purpose).await?
         else {
             return Ok(None);
         };
-        let name = copy::name(&photo, self.purpose);
+        let name = exported_file::name(&photo, self.purpose);
         let made = if self.permit.is_valid() {
-            copy::make(&self.exporter, photo, purpose).await
+            exported_file::make(&self.exporter, photo, purpose).await
         } else {
             Err(ExportError::AccessEnded.into())
         };
@@ -168,7 +168,7 @@ impl<P: DownloadPermit> Zip<P> {
     }
 
     /// Adds a copy to the ZIP, or lists it as missing if its start cannot be read.
-    async fn add(&mut self, mut copy: PhotoCopy, name: &str) -> io::Result<()> {
+    async fn add(&mut self, mut copy: ExportedFile, name: &str) -> io::Result<()> {
         match read_ahead(&self.exporter, &copy).await {
             Ok(pieces) => {
                 self.write_entry(name, copy.file_time(&self.exporter), pieces)
@@ -243,7 +243,7 @@ impl<P: DownloadPermit> Zip<P> {
 type Pieces = stream::BoxStream<'static, Result<Bytes>>;
 
 /// The bytes of a copy, of which the first [`READ_AHEAD_BYTES`] have already been read without an error.
-async fn read_ahead(exporter: &Exporter, copy: &PhotoCopy) -> Result<Pieces> {
+async fn read_ahead(exporter: &Exporter, copy: &ExportedFile) -> Result<Pieces> {
     let mut pieces = copy.pieces(exporter).await?.fuse();
     let mut ahead = Vec::new();
     let mut size = 0;

@@ -99,6 +99,7 @@ pub struct Pipeline {
     unpacks_archives: bool,
     in_place: bool,
     defers_previews: bool,
+    only_counts_unchanged: bool,
     options: PipelineOptions,
 }
 
@@ -202,6 +203,7 @@ impl Pipeline {
             unpacks_archives: false,
             in_place: false,
             defers_previews: false,
+            only_counts_unchanged: false,
             options,
         }
     }
@@ -241,6 +243,14 @@ impl Pipeline {
     pub fn deferring(self, defers_previews: bool) -> Self {
         Self {
             defers_previews,
+            ..self
+        }
+    }
+
+    /// Sets whether files that add nothing to their photos are reported as [`Outcome::Unchanged`], and not one by one.
+    pub fn only_counting_unchanged(self, only_counts_unchanged: bool) -> Self {
+        Self {
+            only_counts_unchanged,
             ..self
         }
     }

@@ -14,7 +14,8 @@
 //! - `duplicates.rs` recognises known bytes, and queues the details that such a file adds to its photo.
 //! - `changed_files.rs` decides what it means that a file with new bytes has replaced a known file.
 //! - `known_files.rs` follows a file with known bytes whose sidecar has changed, or that has replaced another file.
-//! - `paths.rs` collects the entries for this device's lists of paths.
+//! - `unchanged.rs` says which files an import need not read again.
+//! - `paths.rs` collects what the table of folders learns about each path.
 //! - `writing.rs` writes all that is queued, in an order that survives a crash.
 
 mod changed_files;
@@ -23,6 +24,7 @@ mod known_files;
 mod new_files;
 mod paths;
 mod policy;
+mod unchanged;
 mod writing;
 
 use std::collections::{BTreeSet, HashSet};

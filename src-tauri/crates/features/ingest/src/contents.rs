@@ -54,7 +54,7 @@ impl Worker<Ingest> for ReadingContents {
             *self = Self::default();
         }
         if !self.has_read_in_place {
-            let in_place = Vec::from_iter(ingest.stores().in_place.ids());
+            let in_place = Vec::from_iter(ingest.stores().folders.ids());
             let unread = ingest.read(move |view| unread(view, &in_place)).await?;
             record(ingest, &unread).await?;
             self.has_read_in_place = true;

@@ -1,12 +1,10 @@
-//! Groups the list in `damaged_files.rs` into one report for each folder, and stops following a folder with much
-//! damage.
+//! Groups the damaged files into one report for each folder, and stops following a folder with much damage.
 //!
 //! The status line, the page *Household* and `kinfolio damaged` show the reports. Many damaged files in one folder
 //! suggest ransomware or a failing disk. Not all damage can be recognised, so Kinfolio imports no new files from that
 //! folder until a person dismisses the report.
 
-use std::collections::BTreeMap;
-use std::ffi::OsString;
+use std::collections::{BTreeMap, HashSet};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -16,9 +14,8 @@ use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Worker};
 use tokio::sync::watch;
 
-use crate::Ingest;
-use crate::damaged_files::{self, List, Stopped};
-use crate::watched::{self, WatchError};
+use crate::in_place::folders::publish;
+use crate::{Ingest, damaged_files};
 
 /// Kinfolio stops following a folder that has this many damaged files.
 const MANY: usize = 10;
@@ -46,90 +43,40 @@ impl Report {
 
 /// The reports that no person has dismissed, sorted so that the folder with the most damaged files is first.
 pub fn reports(ingest: &Ingest) -> Vec<Report> {
-    if damaged_files::read(ingest, |list| {
-        list.files.is_empty() && list.stopped.is_empty()
-    }) {
-        return Vec::new();
+    let table = &ingest.stores().folders;
+    let mut folders = table.in_use();
+    folders.sort_by_key(|folder| std::cmp::Reverse(folder.path.as_os_str().len()));
+    let mut reports = BTreeMap::<PathBuf, Report>::new();
+    // A stopped folder gets a report even without files.
+    for folder in folders.iter().filter(|folder| folder.stopped.is_some()) {
+        reports.entry(folder.path.clone()).or_default().is_stopped = true;
     }
-    let in_place = ingest.stores().in_place.folders().into_iter();
-    let mut known = Vec::from_iter(in_place.map(|status| status.folder.path));
-    let watched = watched::list(ingest).unwrap_or_default().into_iter();
-    known.extend(watched.map(|(folder, _)| folder.path));
-    let mut all = damaged_files::read(ingest, |list| by_folder(list, known));
+    for file in table.damaged().into_iter().filter(|file| !file.is_seen) {
+        let mut around = folders.iter().map(|folder| folder.path.as_path());
+        let innermost = around.find(|folder| folder.is_absolute() && file.path.starts_with(folder));
+        let folder = innermost.or(file.path.parent()).unwrap_or(&file.path);
+        let report = reports.entry(folder.to_owned()).or_default();
+        report.files.push((file.path, file.original));
+    }
+    let named = |(folder, report)| Report { folder, ..report };
+    let mut all = Vec::from_iter(reports.into_iter().map(named));
     all.sort_by_key(|report| std::cmp::Reverse(report.files.len()));
     all
-}
-
-/// Assigns each undismissed file to the innermost of the `known` folders that contains it. A stopped folder gets a
-/// report even without files.
-fn by_folder(list: &List, mut known: Vec<PathBuf>) -> Vec<Report> {
-    known.extend(list.stopped.keys().map(PathBuf::from));
-    known.sort_by_key(|folder| std::cmp::Reverse(folder.as_os_str().len()));
-    let mut files = BTreeMap::from_iter(
-        list.stopped
-            .keys()
-            .map(|folder| (Path::new(folder), Vec::new())),
-    );
-    for (path, file) in list.files.iter().filter(|(_, file)| !file.is_seen) {
-        let path = Path::new(path);
-        let around = known
-            .iter()
-            .map(PathBuf::as_path)
-            .find(|folder| path.starts_with(folder));
-        let folder = around.or(path.parent()).unwrap_or(path);
-        files
-            .entry(folder)
-            .or_default()
-            .push((path.to_owned(), file.original));
-    }
-    let report = |(folder, files): (&Path, _)| Report {
-        folder: folder.to_owned(),
-        files,
-        is_stopped: list.stopped.contains_key(folder.as_os_str()),
-    };
-    files.into_iter().map(report).collect()
 }
 
 /// Ends a report, and follows its folder again if that was stopped. The damaged files stay out of the library.
 ///
 /// # Errors
-/// The list of watched folders cannot be written.
+/// The table cannot be written.
 pub async fn dismiss(ingest: &Ingest, report: &Report) -> Result<()> {
-    let folder = report.folder.as_os_str();
-    let mut stopped = None;
-    damaged_files::change(ingest, |list| {
-        for (path, _) in &report.files {
-            list.files
-                .entry(path.into())
-                .and_modify(|file| file.is_seen = true);
-        }
-        stopped = list.stopped.remove(folder);
-    });
-    damaged_files::save(ingest).await;
-    let Some(Stopped {
-        tags,
-        albums,
-        in_place,
-    }) = stopped
-    else {
-        return Ok(());
+    let (folders, report) = (ingest.stores().folders.clone(), report.clone());
+    let dismiss = move || {
+        let paths = HashSet::<_>::from_iter(report.files.iter().map(|(path, _)| path.as_path()));
+        folders.dismiss_damage(|path| paths.contains(path))?;
+        Ok(folders.set_stopped(&report.folder, false)?)
     };
-    let folder = watched::Folder {
-        path: report.folder.clone(),
-        tags,
-        albums,
-        in_place,
-        follows: None,
-    };
-    unless_gone(watched::add(ingest, folder).await)
-}
-
-/// Ignores the errors that say that a folder is gone or not watched, because such a folder needs no change.
-fn unless_gone(result: Result<(), WatchError>) -> Result<()> {
-    match result {
-        Err(WatchError::Library(error)) => Err(error),
-        _ => Ok(()),
-    }
+    ingest.tasks().blocking(dismiss).await?;
+    publish(ingest).await
 }
 
 /// The worker that stops following folders with much damage, and takes repaired or deleted files off the list.
@@ -151,12 +98,11 @@ impl Worker<Ingest> for WatchingDamage {
         {
             stop_following(ingest, &report.folder).await?;
         }
-        let here = ingest.clone();
-        // A share that hangs must not keep the library from closing, so the library does not wait for this.
-        let _ = tokio::task::spawn_blocking(move || forget_changed(&here)).await;
         damaged_files::save(ingest).await;
-        let is_empty = damaged_files::read(ingest, |list| list.files.is_empty());
-        Ok(if is_empty {
+        let folders = ingest.stores().folders.clone();
+        // A share that hangs must not keep the library from closing, so the library does not wait for this.
+        tokio::task::spawn_blocking(move || folders.forget_changed_damage()).await??;
+        Ok(if ingest.stores().folders.damaged().is_empty() {
             Next::Change
         } else {
             Next::Within(PAUSE)
@@ -164,51 +110,16 @@ impl Worker<Ingest> for WatchingDamage {
     }
 }
 
-/// Stops watching the folder at `path`, if it is watched. Its settings are saved first, so that [`dismiss`] can restore
-/// them.
+/// Stops following the folder at `path`, if it is followed.
 async fn stop_following(ingest: &Ingest, path: &Path) -> Result<()> {
-    let mut watched = watched::list(ingest)?.into_iter().map(|(folder, _)| folder);
-    let Some(folder) = watched.find(|folder| folder.path == path) else {
+    let folders = ingest.stores().folders.clone();
+    let mut all = folders.in_use().into_iter();
+    if !all.any(|folder| folder.path == path && folder.following.is_some()) {
         return Ok(());
-    };
-    let stopped = Stopped {
-        tags: folder.tags,
-        albums: folder.albums,
-        in_place: folder.in_place,
-    };
-    damaged_files::change(ingest, |list| {
-        list.stopped.insert(path.into(), stopped);
-    });
-    damaged_files::save(ingest).await;
-    tracing::warn!(path = %path.display(), "many files have gone bad, so the folder is not followed any more");
-    unless_gone(watched::remove(ingest, folder.path).await)
-}
-
-/// Takes the files off the list that have changed or are gone. A file whose whole directory is gone stays, because its
-/// disk may only be unplugged. It blocks.
-fn forget_changed(ingest: &Ingest) {
-    let mut changed: Vec<(OsString, _)> = damaged_files::read(ingest, |list| {
-        list.files
-            .iter()
-            .map(|(path, file)| (path.clone(), file.state))
-            .collect()
-    });
-    changed.retain(|(path, state)| {
-        let path = Path::new(path);
-        damaged_files::state_at(path) != Some(*state) && path.parent().is_some_and(Path::is_dir)
-    });
-    if !changed.is_empty() {
-        damaged_files::change(ingest, |list| {
-            for (path, state) in changed {
-                // The list was unlocked meanwhile, so an import may have listed the file again with its new state.
-                if list
-                    .files
-                    .get(&path)
-                    .is_some_and(|file| file.state == state)
-                {
-                    list.files.remove(&path);
-                }
-            }
-        });
     }
+    tracing::warn!(path = %path.display(), "many files have gone bad, so the folder is not followed any more");
+    let path = path.to_owned();
+    let stop = move || Ok(folders.set_stopped(&path, true)?);
+    ingest.tasks().blocking(stop).await?;
+    publish(ingest).await
 }

@@ -12,7 +12,7 @@ use parking_lot::Mutex;
 use tempfile::NamedTempFile;
 
 /// This many entries are kept in memory, and the others in a temporary file.
-pub const FIRST_MAX: usize = 1_000;
+pub const FIRST_MAX: usize = kinfolio_folders::scanner::NAMED_MAX;
 
 /// An escaped path, and the reason.
 pub type Entry = (String, Message);

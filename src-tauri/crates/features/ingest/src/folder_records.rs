@@ -9,9 +9,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 use kinfolio_catalog::{FolderRecord, FolderState, LibraryEdit, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::household::former_folders::{directory_hash, is_former, sort_into_folders};
-use kinfolio_core::stores::in_place::{Folder, Status};
+use kinfolio_core::household::former_folders::is_former;
 use kinfolio_core::writing::submit::send;
+use kinfolio_folders::recorded::{directory_hash, sort_into_folders};
+use kinfolio_folders::{Folder, Status};
 
 use crate::Ingest;
 use crate::filling_gaps::split_into_groups;
@@ -44,7 +45,7 @@ async fn write(ingest: &Ingest, have_files_moved: bool) -> Result<()> {
 /// The edits for the folders whose records are outdated.
 fn edits(ingest: &Ingest, view: &View, have_files_moved: bool) -> Result<Vec<Bytes>> {
     let log = view.folders_in_place()?;
-    let in_place = &ingest.stores().in_place;
+    let in_place = &ingest.stores().folders;
     let own = log
         .folders()
         .filter(|(device, _)| *device == ingest.device());
@@ -61,7 +62,7 @@ fn edits(ingest: &Ingest, view: &View, have_files_moved: bool) -> Result<Vec<Byt
         return Ok(Vec::new());
     }
     let mut edits = Vec::new();
-    let folders = in_place.folders();
+    let folders = in_place.statuses();
     for status in &folders {
         let before = recorded.remove(&status.folder.id);
         // A folder that another current device has recorded is left to that device. Two PCs that take over one folder
@@ -156,11 +157,14 @@ fn needs_new_record(status: &Status, before: Option<&FolderRecord>) -> bool {
 pub(crate) fn repair_list(ingest: &Ingest, view: &View) -> Result<()> {
     let stores = ingest.stores();
     let mut lacking = view.in_place(ingest.device())?;
-    lacking.retain(|id| !stores.in_place.contains(id) && !stores.originals.holds(id));
-    if lacking.is_empty() {
+    lacking.retain(|id| !stores.folders.contains(id) && !stores.originals.holds(id));
+    let listed = stores.folders.statuses();
+    // A folder that is gone leaves the table before the ledger learns that. So a folder without files is put back only
+    // if the table is known to have lost something, or has nothing at all.
+    let was_lost = !lacking.is_empty() || !stores.folders.has_had_any_in_place();
+    if !was_lost {
         return Ok(());
     }
-    let listed = stores.in_place.folders();
     let mut records = Vec::from_iter(listed.iter().map(Status::record));
     for (device, record) in view.folders_in_place()?.folders() {
         let is_listed = listed
@@ -172,9 +176,12 @@ pub(crate) fn repair_list(ingest: &Ingest, view: &View) -> Result<()> {
     }
     records.retain(|record| record.state != FolderState::GivenUp);
     for folder in sort_into_folders(view, ingest.device(), &records, &lacking)? {
-        if !folder.files.is_empty() {
+        // A followed folder gets new photos even if it has none now.
+        let is_lost =
+            folder.record.following.is_some() && stores.folders.folder(folder.record.id).is_none();
+        if !folder.files.is_empty() || is_lost {
             stores
-                .in_place
+                .folders
                 .list_again(&Folder::of_own_record(&folder.record), &folder.files)?;
         }
     }

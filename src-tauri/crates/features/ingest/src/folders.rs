@@ -29,15 +29,9 @@ impl Folders {
     pub(crate) fn edits(self, view: &View) -> Result<Vec<Bytes>> {
         let mut edits = Vec::new();
         for (folder, ids) in self.0 {
-            // A person who imports `Wedding` after `Photos/Wedding` most likely means the same folder.
-            let is_same = |known: &String| {
-                known
-                    .strip_suffix(&folder)
-                    .is_some_and(|above| above.is_empty() || above.ends_with('/'))
-            };
             let lacks = |photo: &PhotoFile| {
                 photo.other_folders.len() < PhotoFile::OTHER_FOLDERS_MAX
-                    && !photo.folders().any(is_same)
+                    && !is_listed_in(photo, &folder)
             };
             let mut new = Vec::new();
             for id in ids {
@@ -51,4 +45,14 @@ impl Folders {
         }
         Ok(edits)
     }
+}
+
+/// Whether a photo has this folder already. A person who imports `Wedding` after `Photos/Wedding` most likely means the
+/// same folder.
+pub(crate) fn is_listed_in(photo: &PhotoFile, folder: &str) -> bool {
+    photo.folders().any(|known| {
+        known
+            .strip_suffix(folder)
+            .is_some_and(|above| above.is_empty() || above.ends_with('/'))
+    })
 }

@@ -259,11 +259,14 @@ pub async fn start(ingest: &Ingest, request: Request) -> Result<Job> {
     let (plan, waiting) = ingest
         .tasks()
         .blocking(move || {
+            let folders = request.paths.iter().filter(|path| path.is_dir());
+            let folders = Vec::from_iter(folders.cloned());
             if request.in_place {
-                let folders = request.paths.iter().filter(|path| path.is_dir());
-                here.stores()
-                    .in_place
-                    .add_folders(&Vec::from_iter(folders.cloned()))?;
+                here.stores().folders.add_folders(&folders)?;
+            } else {
+                for path in &folders {
+                    here.stores().folders.add_copied(path)?;
+                }
             }
             let plan = Plan {
                 download: request.download,

@@ -6,9 +6,10 @@
 //!
 //! The modules fall into these groups:
 //!
-//! - The ways in: `import`, `watched` and `upload`. `origin` says what the files of each caller may do.
+//! - The ways in: `import`, `upload`, and `scanning` for the folders that are `watched` or in place. `origin` says what
+//!   the files of each caller may do.
 //! - Records and details: `admission`, `record`, `filling_gaps`, `shared_labels` and `same_picture`.
-//! - Files that change after their import: `versions`, `sources`, `sidecars` and `damaged_files`.
+//! - Files that change after their import: `versions`, `sidecars` and `damaged_files`.
 //! - Files that stay in people's own folders: `in_place`, `temporary_copies` and `deleted_files`.
 //! - Workers that complete existing records: `drawing`, `contents`, `hashing` and `reread`.
 //! - `check` answers whether a folder can be deleted. It imports nothing.
@@ -39,9 +40,9 @@ mod remark;
 pub mod replacement;
 mod reread;
 mod same_picture;
+mod scanning;
 mod shared_labels;
 mod sidecars;
-mod sources;
 mod takeout_parts;
 mod temporary_copies;
 pub mod unfinished;
@@ -55,6 +56,7 @@ use kinfolio_core::Core;
 use kinfolio_core::event::Listener;
 use kinfolio_core::tasks::worker;
 
+pub use damaged_files::DAMAGED_PICTURES;
 pub use error::IngestError;
 pub use in_place::record_answer;
 pub use origin::{Guest, Origin};
@@ -79,9 +81,8 @@ struct State {
     uploads: upload::resumable::Active,
     reservations: upload::space::Reservations,
     watched: watched::State,
-    sources: sources::Sources,
-    sidecars: sidecars::Sidecars,
-    deleted_files: deleted_files::State,
+    /// Held while the ledger is told about files in place, so that an outdated finding never follows a newer one.
+    recording: tokio::sync::Mutex<()>,
     damaged_files: damaged_files::State,
 }
 
@@ -96,10 +97,11 @@ impl Ingest {
             state: Arc::default(),
             listener,
         };
+        watched::prepare(&ingest, is_node);
         if is_node {
             worker::start(&ingest, upload::resumable::Expiring);
             worker::start(&ingest, in_place::folders::LocatingFolders::default());
-            worker::start(&ingest, in_place::FollowingFiles::default());
+            worker::start(&ingest, in_place::RecordingFiles);
             worker::start(&ingest, temporary_copies::KeepingCopies::default());
             worker::start(&ingest, damaged_folders::WatchingDamage);
             worker::start(&ingest, hashing::Hashing::default());

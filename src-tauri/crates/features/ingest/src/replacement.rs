@@ -12,7 +12,7 @@
 use kinfolio_catalog::{
     Contents, Framing, Kind, Metadata, Picture, PictureEdit, Precision, TakenSource, WallTime,
 };
-use kinfolio_core::stores::in_place::Trace;
+use kinfolio_folders::Trace;
 use kinfolio_formats::makers::is_from_scanner;
 use kinfolio_formats::messages::{is_cut, is_damage, is_unsupported};
 use kinfolio_stores::{Agreement, Alignment};

@@ -2,76 +2,26 @@
 //!
 //! Each program writes only its own sidecar, so the other sidecar has outdated values. If one sidecar always won, a
 //! rating that somebody gives in the other program would be ignored. So each value follows the sidecar in which it has
-//! changed. To see that, this module keeps what each sidecar said before, in a log on this device. Admission uses it in
+//! changed. To see that, the file's row keeps what each sidecar said before. Admission uses this module in
 //! `admission/paths.rs`.
 
-use std::collections::{BTreeMap, HashMap};
-
 use kinfolio_catalog::{FileValues, version};
-use kinfolio_core::error::Result;
-use kinfolio_core::folder::files::AppendLog;
-use kinfolio_core::folder::layout::Layout;
-use kinfolio_core::stores::in_place::PathKey;
+use kinfolio_folders::SidecarValues;
 use kinfolio_ingest_pipeline::{SourceFile, SourceSidecar};
-use parking_lot::Mutex;
+use sha2::{Digest, Sha256};
 
-/// For each sidecar of a file, by the sidecar's name: the values of the file together with that sidecar alone.
-pub(crate) type SidecarValues = BTreeMap<String, FileValues>;
-
-/// The last known [`SidecarValues`] of each file with two sidecars. The log is read when it is first needed.
-#[derive(Default)]
-pub(crate) struct Sidecars(Mutex<Option<(HashMap<PathKey, SidecarValues>, AppendLog)>>);
-
-impl Sidecars {
-    /// The last known values for the file at `path`. Empty if it never had two sidecars.
-    pub(crate) fn at(&self, layout: &Layout, path: &PathKey) -> Result<SidecarValues> {
-        self.with_list(layout, |all, _| {
-            Ok(all.get(path).cloned().unwrap_or_default())
-        })
+/// A number that changes with the values in a file and its sidecar. It is 0 without a sidecar, and only then. The
+/// capture time counts as the camera's clock showed it, so the time zone makes no difference.
+pub(crate) fn values_fingerprint(values: &FileValues) -> u64 {
+    if !values.has_sidecar {
+        return 0;
     }
-
-    /// Notes durably what the sidecars of some files say. It blocks.
-    pub(crate) fn note(&self, layout: &Layout, files: Vec<(PathKey, SidecarValues)>) -> Result<()> {
-        if files.is_empty() {
-            return Ok(());
-        }
-        self.with_list(layout, |all, log| {
-            log.append(files.iter().map(|(key, recorded)| encode(key, recorded)))?;
-            all.extend(files);
-            Ok(())
-        })
-    }
-
-    fn with_list<T>(
-        &self,
-        layout: &Layout,
-        work: impl FnOnce(&mut HashMap<PathKey, SidecarValues>, &mut AppendLog) -> Result<T>,
-    ) -> Result<T> {
-        let mut list = self.0.lock();
-        let read = list.take().map_or_else(|| read(layout), Ok)?;
-        let (all, log) = list.insert(read);
-        work(all, log)
-    }
-}
-
-/// Reads the log, and shortens it if most of it is outdated.
-fn read(layout: &Layout) -> Result<(HashMap<PathKey, SidecarValues>, AppendLog)> {
-    let mut records = Vec::new();
-    let take =
-        |record: &[u8]| records.extend(serde_json::from_slice::<(PathKey, SidecarValues)>(record));
-    let mut log = AppendLog::open(layout.sidecars(), take, || Ok(()))?;
-    let count = records.len();
-    let all = HashMap::from_iter(records);
-    if count > 2 * all.len()
-        && let Err(error) = log.replace(all.iter().map(|(key, recorded)| encode(key, recorded)))
-    {
-        tracing::warn!(%error, "the list of sidecars stays longer than it has to be");
-    }
-    Ok((all, log))
-}
-
-fn encode(key: &PathKey, recorded: &SidecarValues) -> Vec<u8> {
-    serde_json::to_vec(&(key, recorded)).unwrap_or_default()
+    let texts = (&values.tags, &values.people, &values.caption, &values.title);
+    let taken = values.taken.map(|at| at.wall_ms);
+    let position = values.position.map(|at| (at.lat, at.lon));
+    let all = (texts, values.rating, values.favorite, taken, position);
+    let hash = Sha256::digest(format!("{all:?}"));
+    u64::from_le_bytes(std::array::from_fn(|at| hash[at])).max(1)
 }
 
 /// Applies to the `known` values of a photo what has changed in each sidecar since its `recorded` values.

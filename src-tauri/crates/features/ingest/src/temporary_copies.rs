@@ -63,7 +63,7 @@ impl Worker<Ingest> for KeepingCopies {
     const COLLECT: Duration = Duration::from_millis(200);
 
     async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
-        if ingest.stores().in_place.is_empty() && self.seen.is_some() && self.wanted.is_empty() {
+        if ingest.stores().folders.is_empty() && self.seen.is_some() && self.wanted.is_empty() {
             return Ok(Next::Change);
         }
         // The worker waits for the end of an import, because each batch would push out the copies of the batch before.
@@ -99,7 +99,7 @@ fn choose(
     seen: Option<Cursor>,
     mut wanted: BTreeMap<FileHash, Wanted>,
 ) -> Result<BTreeMap<FileHash, Wanted>> {
-    let (store, in_place) = (store(ingest), &ingest.stores().in_place);
+    let (store, in_place) = (store(ingest), &ingest.stores().folders);
     let mut copied = BTreeSet::from_iter(wanted.keys().copied());
     let mut changed = Vec::new();
     match seen {
@@ -160,7 +160,7 @@ fn choose(
 
 /// Whether an original is in place here, and no device or backup has a copy of it.
 fn is_only_in_place(ingest: &Ingest, view: &View, id: &FileHash) -> Result<bool> {
-    if !ingest.stores().in_place.contains(id) || !view.contains_unpurged(id)? {
+    if !ingest.stores().folders.contains(id) || !view.contains_unpurged(id)? {
         return Ok(false);
     }
     let copies = view.copies_in_household(id)?;
@@ -179,12 +179,11 @@ fn copy(
         || OriginalStore::open(&ingest.layout().temporary_copies()),
         Ok,
     )?;
-    if let Some(file) = ingest.stores().in_place.unchanged(&id) {
+    if let Some(file) = ingest.stores().folders.unchanged(&id) {
         match store.stage_file(&file.path, 0, &Cancel::new()) {
             Ok(staged) if staged.id == id => drop(store.publish(vec![staged])?),
-            // drop(ingest => The file has other bytes although the system reports no change. The check of the files in
-            // place reports that.
-            Ok(_) => drop(ingest.stores().in_place.distrust(id)),
+            // The file has other bytes although the system reports no change. The next scan reports that.
+            Ok(_) => drop(ingest.stores().folders.distrust(id)),
             Err(
                 OriginalError::Read { .. }
                 | OriginalError::Changed { .. }

@@ -36,12 +36,12 @@ use kinfolio_catalog::{Contents, FileHash, Framing, HistoryEvent, Metadata, Phot
 use kinfolio_common::platform;
 use kinfolio_core::error::Result;
 use kinfolio_core::reading::file_names;
-use kinfolio_core::stores::in_place::{PathKey, Presence, Trace, is_on_card};
+use kinfolio_folders::{PathKey, Presence, Trace, is_on_card};
 use kinfolio_ingest_pipeline::{Prepared, SourceFile};
 use kinfolio_stores::Alignment;
 
 use crate::origin::Origin;
-use crate::sources::values_fingerprint;
+use crate::sidecars::values_fingerprint;
 use crate::{Ingest, contents};
 
 /// The most photos with which a file from a phone is compared.
@@ -125,7 +125,7 @@ impl EarlierFile {
             ..Content::new(photo.size, &photo.metadata)
         };
         let trace = path.map_or(Trace::Written, |path| {
-            ingest.stores().in_place.trace(&photo.id, path)
+            ingest.stores().folders.trace(&photo.id, path)
         });
         let relation = match relation(was, now.content, trace, align) {
             // A blank picture with another date counts as another shot. But at the same path it is the same file with a
@@ -185,9 +185,9 @@ pub(crate) fn hidden_shots(view: &View) -> Result<HashSet<(String, i64)>> {
 
 /// The originals that were at a path: first the one that was imported from it last, then the one in place there.
 pub(crate) fn at_path(ingest: &Ingest, key: &PathKey) -> Result<Vec<FileHash>> {
-    let imported = ingest.state.sources.at(ingest.layout(), key)?;
-    let imported = imported.map(|source| source.id);
-    let in_place = ingest.stores().in_place.read_at(key);
+    let imported = ingest.stores().folders.imported_at(key)?;
+    let imported = imported.map(|last| last.id);
+    let in_place = ingest.stores().folders.read_at(key);
     let mut ids = Vec::from_iter(imported.into_iter().chain(in_place));
     ids.dedup();
     Ok(ids)
@@ -272,11 +272,11 @@ fn is_cropped_copy(ingest: &Ingest, earlier: &EarlierFile, path: &Path) -> Resul
         return Ok(false);
     }
     let photo = &earlier.photo;
-    let mut others = ingest.state.sources.paths_of(ingest.layout(), &photo.id)?;
+    let mut others = ingest.stores().folders.imported_from(photo.id)?;
     others.extend(
         ingest
             .stores()
-            .in_place
+            .folders
             .files_of(&photo.id)
             .into_iter()
             .map(|file| file.path),
@@ -364,8 +364,9 @@ pub(crate) fn is_at_original_path(
     if photo.name != file.name || !is_newer || !photo.folders().any(is_same) {
         return Ok(false);
     }
+    let folders = &ingest.stores().folders;
     for id in photo.versions.iter().chain([&photo.id]) {
-        if ingest.stores().in_place.contains(id) || ingest.state.sources.has(ingest.layout(), id)? {
+        if folders.contains(id) || !folders.imported_from(*id)?.is_empty() {
             return Ok(false);
         }
     }
@@ -374,22 +375,23 @@ pub(crate) fn is_at_original_path(
 
 /// Whether an original was in place, and a search finds no file of it any more.
 pub(crate) fn is_gone(ingest: &Ingest, id: &FileHash) -> Result<bool> {
-    let presence = ingest.stores().in_place.find(*id)?;
+    let presence = ingest.stores().folders.find(*id)?;
     Ok(matches!(presence, Some(Presence::Gone | Presence::Missing)))
 }
 
 /// Whether a file in place seems to have changed while its disk got another drive letter.
 fn has_changed_disk(ingest: &Ingest, photo: &PhotoFile, file: &ArrivedFile<'_>) -> Result<bool> {
     let is_same_place = photo.name == file.source.name && photo.folder == file.folder;
-    Ok(is_same_place && ingest.stores().in_place.find(photo.id)? == Some(Presence::Away))
+    Ok(is_same_place && ingest.stores().folders.find(photo.id)? == Some(Presence::Away))
 }
 
 /// Whether the file that a photo was copied from is gone, and was near enough to have become the new file.
 fn has_moved_nearby(ingest: &Ingest, photo: &PhotoFile, file: &ArrivedFile<'_>) -> Result<bool> {
-    let Some(old) = ingest.state.sources.path_of(ingest.layout(), &photo.id)? else {
+    let old = ingest.stores().folders.imported_from(photo.id)?.pop();
+    let Some(old) = old.filter(|path| path.is_absolute()) else {
         return Ok(false);
     };
-    if ingest.stores().in_place.contains(&photo.id) || old.try_exists().unwrap_or(true) {
+    if ingest.stores().folders.contains(&photo.id) || old.try_exists().unwrap_or(true) {
         return Ok(false);
     }
     let new = &file.source.path;

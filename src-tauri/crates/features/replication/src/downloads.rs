@@ -3,14 +3,14 @@
 //!
 //! The worker scans the ledger's blocks in order, then the pending photos, and collects the files that are missing
 //! here. Files that no source can send are tried again later, for example when the other PC is switched on. The height
-//! up to which nothing is missing is saved (`downloads/mark.rs`), so a restart does not scan the whole ledger. If the
+//! up to which nothing is missing is saved (`complete_height`), so a restart does not scan the whole ledger. If the
 //! chain's history changes, the scan starts from the beginning.
 //!
 //! Arrived originals are *reported* to the household with one edit for a range of blocks: "this device holds all
 //! originals of these blocks, except those named". Other devices count these copies, and may delete their own. So the
 //! report waits until no decided photo is missing, and it must name each original that was skipped on purpose.
 
-mod mark;
+mod complete_height;
 mod pending;
 mod seen;
 
@@ -40,7 +40,7 @@ use crate::attempt::{
 use crate::placement::KeptOriginals;
 use crate::recheck::is_whole;
 use crate::{Replication, records, scrub};
-use mark::{hash_at, read_mark, write_mark};
+use complete_height::{hash_at, read_complete_height, write_complete_height};
 use seen::BlockScan;
 
 /// While this many files are missing, no further blocks or pending photos are scanned.
@@ -156,7 +156,7 @@ impl Worker<Replication> for Downloads {
         replication.tasks().after_first_photos().await;
         if self.kind == DownloadKind::Originals && placement(replication) != Placement::All {
             // `KeptOriginals` may drop originals of any block, so the saved progress is no longer true.
-            write_mark(replication, self.kind, 0, None);
+            write_complete_height(replication, self.kind, 0, None);
             // There is no download progress to show.
             replication
                 .copies()
@@ -170,7 +170,7 @@ impl Worker<Replication> for Downloads {
             self.has_unreported = true;
         }
         if self.has_new_history(replication) {
-            write_mark(replication, self.kind, 0, None);
+            write_complete_height(replication, self.kind, 0, None);
             *self = Self::read(replication, self.kind);
         }
         // Missing pending photos do not delay the report, because it covers only blocks.
@@ -212,7 +212,7 @@ impl Worker<Replication> for Downloads {
 impl Downloads {
     /// Creates the worker with the progress that was saved last.
     pub(crate) fn read(replication: &Replication, kind: DownloadKind) -> Self {
-        let (complete_height, scanned_hash) = read_mark(replication, kind);
+        let (complete_height, scanned_hash) = read_complete_height(replication, kind);
         Self {
             kind,
             complete_height,
@@ -339,7 +339,7 @@ impl Downloads {
             let is_awaited = |id: &FileHash| {
                 let stores = core.stores();
                 kind == DownloadKind::Originals
-                    && (awaited.contains(id) || stores.in_place.is_awaited(id))
+                    && (awaited.contains(id) || stores.folders.is_awaited(id))
             };
             let mut unwanted = Vec::new();
             let mut skipped = Vec::new();
@@ -488,7 +488,7 @@ impl Downloads {
         // After a change of history, `hash` may belong to a block that was never scanned.
         if !self.has_new_history(replication) {
             self.complete_height = done;
-            write_mark(replication, self.kind, done, hash);
+            write_complete_height(replication, self.kind, done, hash);
         }
     }
 }

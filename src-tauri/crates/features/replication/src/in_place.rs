@@ -19,11 +19,11 @@ use kinfolio_catalog::{FileHash, FolderId, LibraryEdit, PhotoFile, View};
 use kinfolio_common::{files, platform};
 use kinfolio_core::copies::safety::{CopyHolders, FoldersInPlace};
 use kinfolio_core::error::{IoContext, LibraryError, Result};
-use kinfolio_core::stores::in_place::{ListedFile, Location, Mark};
 use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::submit::send;
 use kinfolio_environment::activity;
+use kinfolio_folders::{Decision, ListedFile, Location};
 use kinfolio_messages::Trouble;
 use kinfolio_node::Priority;
 use kinfolio_stores::original_store::{FilesInPlace, Hashed};
@@ -79,7 +79,7 @@ fn update_progress(
     );
 }
 
-/// The worker that writes the files which a person wants back in their folder (`Mark::Wanted`).
+/// The worker that writes the files which a person wants back in their folder (`Decision::Wanted`).
 pub(crate) struct WritingFolders;
 
 impl Worker<Replication> for WritingFolders {
@@ -93,10 +93,10 @@ impl Worker<Replication> for WritingFolders {
     ];
 
     async fn round(&mut self, replication: &Replication) -> Result<Next> {
-        let in_place = replication.stores().in_place.clone();
+        let in_place = replication.stores().folders.clone();
         let mut has_wanted_files = false;
         for status in in_place
-            .folders()
+            .statuses()
             .into_iter()
             .filter(|status| status.wanted > 0)
         {
@@ -117,8 +117,8 @@ impl Worker<Replication> for WritingFolders {
 /// Writes the wanted files of a folder. If a file fails, it goes on with the next files and returns the first error at
 /// the end.
 async fn write_folder(replication: &Replication, folder: FolderId) -> Result<()> {
-    let mut wanted = replication.stores().in_place.files_in(folder);
-    wanted.retain(|file| file.mark() == Mark::Wanted);
+    let mut wanted = replication.stores().folders.files_in(folder);
+    wanted.retain(|file| file.decision() == Decision::Wanted);
     wanted.sort_by(|a, b| a.path.cmp(&b.path));
     let mut temporary = Vec::new();
     let mut bytes = 0;
@@ -171,7 +171,7 @@ pub fn photo_safe_for_folder(view: &View, id: &FileHash) -> Result<Option<PhotoF
 /// Downloads one wanted file and writes it into its folder, or gives it up if it may not be written there. Returns
 /// false if the folder is not here.
 async fn write_file(replication: &Replication, file: &ListedFile) -> Result<bool> {
-    let in_place = replication.stores().in_place.clone();
+    let in_place = replication.stores().folders.clone();
     let folder = file.folder();
     let is_here = move || Ok(in_place.locate_now(folder)? == Location::Here);
     if !replication.tasks().blocking(is_here.clone()).await? {
@@ -185,7 +185,7 @@ async fn write_file(replication: &Replication, file: &ListedFile) -> Result<bool
         .await?;
     let (handle, file) = (replication.clone(), file.clone());
     let Some(photo) = photo else {
-        let give_up = move || handle.stores().in_place.mark(&[file], Mark::Deleted);
+        let give_up = move || Ok(handle.stores().folders.decide(&[file], Decision::Deleted)?);
         return replication.tasks().blocking(give_up).await.map(|()| true);
     };
     fetch(replication, &photo, Priority::Background).await?;
@@ -205,11 +205,11 @@ async fn write_file(replication: &Replication, file: &ListedFile) -> Result<bool
                 io::ErrorKind::InvalidData.into(),
             ));
         };
-        handle
+        Ok(handle
             .stores()
-            .in_place
+            .folders
             .note_written(&file, &written)
-            .map(|()| true)
+            .map(|()| true)?)
     };
     replication.tasks().blocking(write).await
 }
@@ -288,8 +288,8 @@ pub fn with_spare_copies(
     // Starting with the originals that the ledger already has in place leaves those out too.
     let mut seen = HashSet::<_>::from_iter(view.in_place(replication.device())?);
     let mut spare = Vec::new();
-    for file in stores.in_place.files_in(folder) {
-        if file.mark() == Mark::Listed
+    for file in stores.folders.files_in(folder) {
+        if file.decision() == Decision::Listed
             && seen.insert(file.id)
             && stores.originals.holds(&file.id)
             && folders.is_backed_up_in(folder, &holders, &holders.copies(view, &file.id)?)
@@ -341,7 +341,7 @@ async fn free_copies(replication: &Replication, folder: FolderId) -> Result<()> 
     for files in spare.chunks(BATCH_FILES) {
         let mut checked = Vec::new();
         for file in files {
-            let (in_place, owned) = (replication.stores().in_place.clone(), file.clone());
+            let (in_place, owned) = (replication.stores().folders.clone(), file.clone());
             // A verification time of 0 makes the backup hash the whole original. Otherwise a cloud would only be asked
             // for its length.
             if replication
@@ -351,7 +351,7 @@ async fn free_copies(replication: &Replication, folder: FolderId) -> Result<()> 
                 .is_some()
                 && replication
                     .tasks()
-                    .blocking(move || in_place.is_intact(&owned))
+                    .blocking(move || Ok(in_place.is_intact(&owned)?))
                     .await?
             {
                 checked.push(file.id);
@@ -393,7 +393,7 @@ async fn drop_copies(replication: &Replication, mut ids: Vec<FileHash>) -> Resul
         let mut dropped = 0;
         for id in owned {
             // If the file in place has changed at the last moment, the copy stays and is recorded again later.
-            if handle.stores().in_place.unchanged(&id).is_some() {
+            if handle.stores().folders.unchanged(&id).is_some() {
                 handle
                     .stores()
                     .originals

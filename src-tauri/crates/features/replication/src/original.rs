@@ -18,9 +18,9 @@ use futures_util::stream::BoxStream;
 use futures_util::{Stream, StreamExt, TryStreamExt};
 use kinfolio_catalog::{FileHash, PhotoFile};
 use kinfolio_core::error::{IoContext, LibraryError, Result, preview_error};
-use kinfolio_core::stores::in_place::Presence;
 use kinfolio_core::tasks::power::Work;
 use kinfolio_environment::activity;
+use kinfolio_folders::Presence;
 use kinfolio_node::Priority;
 use kinfolio_stores::OriginalError;
 use tokio::sync::mpsc;
@@ -269,15 +269,15 @@ pub(crate) async fn find_in_place(
     id: FileHash,
     is_wrong: bool,
 ) -> Result<Option<Presence>> {
-    if !replication.stores().in_place.contains(&id) {
+    if !replication.stores().folders.contains(&id) {
         return Ok(None);
     }
     let handle = replication.clone();
     let find = move || {
         if is_wrong {
-            handle.stores().in_place.distrust(id)?;
+            handle.stores().folders.distrust(id)?;
         }
-        handle.stores().in_place.find(id)
+        Ok(handle.stores().folders.find(id)?)
     };
     replication.tasks().blocking(find).await
 }

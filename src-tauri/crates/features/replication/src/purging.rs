@@ -148,7 +148,7 @@ async fn delete(
         let is_held = held
             .map_err(|error| handle.original_error(error))?
             .is_some();
-        if (is_held || handle.stores().in_place.contains(&id))
+        if (is_held || handle.stores().folders.contains(&id))
             && fate == Fate::Restore
             && let Some(photo) = view.snapshot().added(&id)?
         {
@@ -164,7 +164,7 @@ async fn delete(
             );
         }
         // A file in place belongs to the user, so it is only taken off the list.
-        handle.stores().in_place.release(id)?;
+        handle.stores().folders.release(id)?;
         for store in [
             &handle.stores().originals,
             &OriginalStore::at(&handle.layout().temporary_copies()),

@@ -14,10 +14,10 @@ use kinfolio_catalog::{FileHash, LibraryEdit, PhotoFile, Placement};
 use kinfolio_core::copies::suspects::SUSPECTS_MAX;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::household::settings::placement;
-use kinfolio_core::stores::in_place::Presence;
 use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Trigger, Worker};
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_folders::Presence;
 use kinfolio_stores::original_check;
 use tokio::time::{Instant, sleep};
 

@@ -150,7 +150,7 @@ async fn check_photo(
     };
     let is_partial = settings::placement(replication) != Placement::All;
     let is_needless = replication.projection().view().is_needless(&id)?;
-    if (is_partial || is_needless || replication.stores().in_place.contains(&id))
+    if (is_partial || is_needless || replication.stores().folders.contains(&id))
         && !replication.stores().originals.can_read(&id)
     {
         // This device need not have the original. If the ledger says that it does, `record_present` corrects that at
@@ -241,7 +241,7 @@ async fn record_present(replication: &Replication, pass: &Pass) -> Result<()> {
     // A record of "all except these" would replace the records of the files in place, so a device with such files lists
     // its copies too.
     let is_partial = settings::placement(replication) != Placement::All
-        || !replication.stores().in_place.is_empty();
+        || !replication.stores().folders.is_empty();
     let missing: BTreeSet<_> = pass.missing().into_iter().collect();
     let mut present = Vec::new();
     let mut gone = Vec::new();

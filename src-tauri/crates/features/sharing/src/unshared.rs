@@ -13,7 +13,7 @@ use std::sync::atomic::Ordering;
 use kinfolio_catalog::narrowing::may_be_shown;
 use kinfolio_catalog::publication::ListEntry;
 use kinfolio_catalog::{
-    FileHash, HeldId, LinkId, PhotoChange, PhotoFile, Publication, PublishedPhoto, View,
+    FileHash, LinkId, PhotoChange, PhotoFile, Publication, PublishedPhoto, View, WaitingId,
 };
 use kinfolio_core::Core;
 use kinfolio_core::error::Result;
@@ -31,7 +31,7 @@ pub(crate) use remembered::Remembered;
 #[derive(Clone, Debug)]
 pub struct Change {
     /// Its id.
-    pub id: HeldId,
+    pub id: WaitingId,
     /// The album's current name.
     pub album: String,
     /// Why they do not get it.
@@ -118,18 +118,18 @@ impl Change {
     }
 }
 
-fn id_of(parts: &[&str]) -> HeldId {
+fn id_of(parts: &[&str]) -> WaitingId {
     let mut hash = Sha256::new();
     for part in parts {
         hash.update((part.len() as u64).to_be_bytes());
         hash.update(part);
     }
     let hash = hash.finalize();
-    HeldId(std::array::from_fn(|at| hash[at]))
+    WaitingId(std::array::from_fn(|at| hash[at]))
 }
 
 /// What is recorded when these values are left out. It lacks the album, so that they stay left out after a rename.
-fn id_of_values(photo: &PublishedPhoto) -> HeldId {
+fn id_of_values(photo: &PublishedPhoto) -> WaitingId {
     let position = photo
         .position
         .map(|at| format!("{} {}", at.lat, at.lon))
@@ -356,7 +356,7 @@ fn is_away(core: &Core, view: &View, version: &FileHash, now: &PhotoFile) -> Res
 /// The ledger cannot write.
 pub async fn answer(
     sharing: &Sharing,
-    ids: &BTreeSet<HeldId>,
+    ids: &BTreeSet<WaitingId>,
     shares: bool,
 ) -> Result<(u64, CommitState)> {
     let mut changes = list(sharing, None).await?;

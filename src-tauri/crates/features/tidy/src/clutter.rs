@@ -9,7 +9,7 @@
 use kinfolio_catalog::{Kind, PhotoFile};
 use kinfolio_recognition::Look;
 
-use crate::copies::{Compare, Originals};
+use crate::duplicates::{Compare, Originals};
 use crate::proposal::{Card, Proposal, Reason, Step};
 use crate::shot::{Shot, grouped};
 

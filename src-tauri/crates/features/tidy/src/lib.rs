@@ -28,10 +28,10 @@ mod camera_kinds;
 mod captions;
 mod clocks;
 mod clutter;
-mod copies;
 mod correction;
 mod dates;
 mod doubts;
+mod duplicates;
 mod events;
 mod folders;
 mod hashing;
@@ -371,7 +371,7 @@ struct Context<'a> {
 fn propose(
     mut shots: Vec<&Shot>,
     context: Context<'_>,
-    compare: copies::Compare<'_>,
+    compare: duplicates::Compare<'_>,
 ) -> Vec<Proposal> {
     shots.sort_by_key(|shot| shot.sort_key());
     // An album's size includes its archived photos and those from guests, so count before removing them.
@@ -379,7 +379,7 @@ fn propose(
     shots.retain(|shot| !shot.is_archived && !shot.is_from_guest);
     let ids_of =
         |proposals: &[Proposal]| HashSet::<_>::from_iter(proposals.iter().flat_map(Proposal::ids));
-    let copies = copies::propose(&shots, compare);
+    let copies = duplicates::propose(&shots, compare);
     let trashed = ids_of(&copies);
     shots.retain(|shot| !trashed.contains(&shot.id));
     let clutter = clutter::propose(&shots, compare);

@@ -6,7 +6,7 @@
 
 use kinfolio_catalog::{FileHash, Frame, PictureEdit, View};
 use kinfolio_core::Core;
-use kinfolio_core::stores::in_place::Trace;
+use kinfolio_folders::Trace;
 use kinfolio_ingest::replacement::{Content, Relation, is_worth_asking, relation};
 use kinfolio_stores::Agreement;
 

@@ -1,8 +1,8 @@
 //! Changes that wait, because they are not shared yet or would show a hidden photo.
 
-use kinfolio_library::catalog::{HeldId, LabelKind, LabelRename, LibraryEdit};
-use kinfolio_library::held::unshared::{Change, What, Why};
-use kinfolio_library::held::{Described, List};
+use kinfolio_library::catalog::{LabelKind, LabelRename, LibraryEdit, WaitingId};
+use kinfolio_library::waiting::unshared::{Change, What, Why};
+use kinfolio_library::waiting::{Described, List};
 use serde::{Deserialize, Serialize};
 
 use super::change::{ChangeBody, MovedBody};
@@ -14,7 +14,7 @@ use super::{State, bodies, moment};
 pub struct HeldChanges {
     /// The ids of all that you may see: first those that would show a hidden photo, and then the others by album.
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
-    pub ids: Vec<HeldId>,
+    pub ids: Vec<WaitingId>,
     /// The first of them.
     pub changes: Vec<HeldBody>,
     /// How many further ones are about hidden photos. They are listed with the key for those.
@@ -27,7 +27,7 @@ pub struct HeldChanges {
 pub struct HeldBody {
     /// Its id.
     #[cfg_attr(feature = "openapi", schema(value_type = String))]
-    pub id: HeldId,
+    pub id: WaitingId,
     /// Its kind.
     pub what: HeldWhat,
     /// Why visitors do not get it; `null` for a change that would show a hidden photo.
@@ -104,7 +104,7 @@ pub struct HeldPhoto {
 pub struct HeldAnswer {
     /// Their ids.
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>))]
-    pub ids: Vec<HeldId>,
+    pub ids: Vec<WaitingId>,
     /// `true` shares or applies them. `false` leaves them out or discards them.
     pub apply: bool,
 }
@@ -188,7 +188,7 @@ impl From<Change> for HeldBody {
 
 impl From<Described> for HeldBody {
     fn from(described: Described) -> Self {
-        let held = described.held;
+        let held = described.record;
         let (what, change, label) = match held.edits.first() {
             Some(LibraryEdit::Change { change, .. } | LibraryEdit::Found { change, .. }) => {
                 (HeldWhat::Changed, Some(change.into()), None)

@@ -30,7 +30,8 @@ use crate::{App, respond};
 /// The pause between two requests grows with the age of the answer, because one change is often followed by more.
 const PAUSE_MIN: Duration = Duration::from_millis(500);
 const PAUSE_MAX: Duration = Duration::from_secs(5);
-/// The pause is at least so many times as long as the last request took, which spares a large or busy library.
+/// The pause is at least so many times as long as the last request took, which spares a large or busy library. The
+/// factor grows by one for each second that the answer has stayed the same, so a library at rest costs almost nothing.
 const PAUSE_PER_WORK: u32 = 10;
 /// A page does not say when it stops showing a status. So each answer counts as stale at this age, and only a page
 /// that still shows it asks again.
@@ -191,7 +192,8 @@ impl Watch {
                 return;
             }
             let by_age = (began.elapsed() / 4).clamp(PAUSE_MIN, PAUSE_MAX);
-            pause = by_age.max(asked.elapsed() * PAUSE_PER_WORK);
+            let factor = PAUSE_PER_WORK + began.elapsed().as_secs() as u32;
+            pause = by_age.max(asked.elapsed() * factor);
         }
     }
 

@@ -1,7 +1,7 @@
 //! Webhooks: tells other programs which photos have changed, signed as Standard Webhooks specifies.
 //!
-//! A webhook is one of the household's secrets. The device on which it was created calls it, and records in a file how
-//! far it has come. Every change is delivered at least once, in order.
+//! A webhook is one of the household's secrets. The device on which it was created calls it, and records in its device
+//! store how far it has come. Every change is delivered at least once, in order.
 
 use std::collections::BTreeMap;
 use std::net::IpAddr;
@@ -18,7 +18,7 @@ use kinfolio_api_types::event::ChangesBody;
 use kinfolio_environment::PerProcess;
 use kinfolio_environment::random;
 use kinfolio_library::access::webhooks::{self, Webhook};
-use kinfolio_library::{Library, LibraryError, StateFile, change_feed, secrets};
+use kinfolio_library::{Library, LibraryError, change_feed, secrets};
 use kinfolio_monitoring::metrics::WEBHOOKS_FAILING;
 use kinfolio_monitoring::outgoing;
 use parking_lot::Mutex;
@@ -38,6 +38,8 @@ const PAGE: usize = 500;
 /// How often new changes are looked for, and the first pause after a failed call.
 const INTERVAL: Duration = Duration::from_secs(1);
 const PAUSE_MAX: Duration = Duration::from_secs(600);
+/// While calls follow each other without a pause, the progress is saved this often. Each save waits for the disk.
+const SAVE_INTERVAL: Duration = Duration::from_secs(10);
 
 /// The state of the webhooks that this process calls, by their ids.
 static STATES: PerProcess<Mutex<BTreeMap<String, State>>> = PerProcess::new(Mutex::default);
@@ -148,9 +150,12 @@ pub fn deliver(library: Library) -> BoxFuture<'static, ()> {
 }
 
 async fn keep_delivering(library: Library) {
-    let file = StateFile::json(library.core().layout().webhooks());
-    // Without the file, changes are delivered again.
-    let mut saved: BTreeMap<String, u64> = file.read_cache().unwrap_or_default();
+    let store = library.core().layout().store();
+    let progress = store.json::<BTreeMap<String, u64>>("webhooks");
+    // If the progress is lost, changes are delivered again.
+    let mut delivered = progress.read().ok().flatten().unwrap_or_default();
+    let mut saved = delivered.clone();
+    let mut saved_at = Instant::now();
     let device = library.core().device().to_string();
     let mut secrets = secrets::watch(library.access());
     let work = async {
@@ -158,8 +163,8 @@ async fn keep_delivering(library: Library) {
             let mut own = all(&library);
             own.retain(|_, webhook| webhook.device == device);
             let calls = own.iter().map(|(name, webhook)| {
-                let height = saved.get(&webhook.id).copied().unwrap_or(webhook.height);
-                advance(&library, name, webhook, height)
+                let height = delivered.get(&webhook.id).copied();
+                advance(&library, name, webhook, height.unwrap_or(webhook.height))
             });
             let states: BTreeMap<_, _> = futures_util::future::join_all(calls)
                 .await
@@ -175,17 +180,23 @@ async fn keep_delivering(library: Library) {
                 .count();
             WEBHOOKS_FAILING.store(failing as u64, Ordering::Relaxed);
             *STATES.lock() = states;
-            if heights == saved {
+            let is_idle = heights == delivered;
+            delivered = heights;
+            if delivered != saved && (is_idle || saved_at.elapsed() >= SAVE_INTERVAL) {
+                if let Err(error) = progress.write(&delivered) {
+                    tracing::warn!(target: LOG_TARGET, %error, "webhooks will be called again after a restart");
+                }
+                saved.clone_from(&delivered);
+                saved_at = Instant::now();
+            }
+            if is_idle {
                 // The library, and with it the sender, lives as long as this.
                 let _ = if own.is_empty() {
                     Ok(secrets.changed().await)
                 } else {
                     tokio::time::timeout(INTERVAL, secrets.changed()).await
                 };
-                continue;
             }
-            saved = heights;
-            file.write_cache(&saved);
         }
     };
     library

@@ -21,7 +21,7 @@ use kinfolio_core::tasks::power::Work;
 use kinfolio_core::writing::publishing;
 use kinfolio_core::writing::submit::send;
 use kinfolio_environment::{activity, now_ms, random};
-use kinfolio_export::{Purpose, copy};
+use kinfolio_export::{Purpose, exported_file};
 use kinfolio_stores::PreviewSize;
 use serde_json::{Value, json};
 use tokio::sync::watch;
@@ -428,7 +428,7 @@ impl Uploader {
             let small = self
                 .edge
                 .map(|edge| Purpose::link_small(photo.shown_size(), edge));
-            let copy = copy::make(
+            let copy = exported_file::make(
                 exporter,
                 photo.clone(),
                 small.unwrap_or(Purpose::LinkDownload),
@@ -437,7 +437,7 @@ impl Uploader {
             let pieces = copy.pieces(exporter).await?.map_err(io::Error::other);
             return Ok((copy.photo.name, pieces.boxed()));
         }
-        let name = copy::name(photo, Purpose::LinkDownload);
+        let name = exported_file::name(photo, Purpose::LinkDownload);
         let name = format!(
             "{}.mp4",
             name.rsplit_once('.')

@@ -1,28 +1,23 @@
-//! Converts `in-place.log` of versions 0.3 to 0.5 into today's list of folders and files in place.
+//! Converts `in-place.log` of versions 0.3 to 0.5 into the table of folders.
 //!
 //! Versions 0.3 and 0.4 stored one absolute path for each original, the mount point of its disk, and a list of folders
 //! to search. They did not store which folder a file is in, so their files are collected and assigned at the end.
 //! Version 0.5 began each record in the same way, and added the rest behind that. One log can have both kinds, if
 //! somebody went back to an earlier version.
 //!
-//! The new list has another name. An earlier version reads its list before it refuses the ledger, and would take
-//! records that it does not know for damage.
-//!
 //! Nothing here looks at the folders, because a network share that hangs would keep the library from opening.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::path::{Path, PathBuf};
+use std::time::UNIX_EPOCH;
 
 use kinfolio_catalog::{FileHash, FolderId};
-use kinfolio_common::files::{self, ignore_missing};
 use kinfolio_common::platform::path_from_bytes;
-use kinfolio_core::error::{IoContext, Result};
+use kinfolio_core::error::Result;
 use kinfolio_core::folder::files::AppendLog;
 use kinfolio_core::folder::layout::Layout;
-use kinfolio_core::stores::in_place::journal::{
-    self, StoredFile, StoredFolder, StoredRecord, path_bytes,
-};
-use kinfolio_core::stores::in_place::{Mark, PathKey};
+use kinfolio_folders::stored::{self, Converted, ConvertedFile, StoredFolder, path_bytes};
+use kinfolio_folders::{Decision, Folders, PathKey};
 use kinfolio_stores::FileState;
 use serde::Deserialize;
 
@@ -34,28 +29,33 @@ type Id = [u8; 32];
 
 pub(super) fn convert(layout: &Layout) -> Result<()> {
     if let Some(records) = unconverted(layout)? {
-        let mut log = AppendLog::open(layout.in_place(), |_| {}, || Ok(()))?;
-        log.replace(records.iter().map(StoredRecord::encode))?;
+        Folders::open(layout.root())?.convert(records, written_ms(layout))?;
     }
-    // The entry in `spare` says that a list has existed. So a list that was lost before the update is still reported.
-    let spare = old_files::spare(layout, OLD_LOG);
-    let renamed = files::rename(&spare, old_files::spare(layout, "files-in-place.log"));
-    ignore_missing(renamed).doing("rename", &spare)?;
     old_files::remove(layout, OLD_LOG)
 }
 
-/// As [`journal::connected_paths`], whether or not the library is migrated. This writes nothing.
+/// As [`stored::connected_paths`], whether or not the library is migrated. This writes nothing.
 pub(crate) fn connected_paths(layout: &Layout) -> Result<HashMap<FileHash, PathBuf>> {
     match unconverted(layout)? {
-        Some(records) => Ok(journal::connected_paths_of(records)),
-        None => journal::connected_paths(layout),
+        Some(records) => Ok(stored::connected_paths_of(records)),
+        None => Ok(stored::connected_paths(layout.root())?),
     }
 }
 
-/// The records of the old log in today's form. `None` if there is none, or if the new log has taken its place.
-fn unconverted(layout: &Layout) -> Result<Option<Vec<StoredRecord>>> {
+/// When the old log was last written, in Unix milliseconds. A reconstructed folder counts as seen at that time.
+fn written_ms(layout: &Layout) -> i64 {
+    let log = layout.root().join(OLD_LOG).metadata();
+    let since = log
+        .and_then(|log| log.modified())
+        .ok()
+        .and_then(|at| at.duration_since(UNIX_EPOCH).ok());
+    since.map_or(0, |since| since.as_millis().try_into().unwrap_or(0))
+}
+
+/// The records of the old log in today's form. `None` if there is none, or if the table has taken its place.
+fn unconverted(layout: &Layout) -> Result<Option<Vec<Converted>>> {
     let path = layout.root().join(OLD_LOG);
-    if !path.exists() || layout.in_place().exists() {
+    if !path.exists() || stored::has_folders(layout.root())? {
         return Ok(None);
     }
     let mut conversion = Conversion::default();
@@ -66,7 +66,7 @@ fn unconverted(layout: &Layout) -> Result<Option<Vec<StoredRecord>>> {
             );
         }
     })?;
-    Ok(Some(conversion.finish(journal::written_ms(&path))))
+    Ok(Some(conversion.finish(written_ms(layout))))
 }
 
 /// The start of an old record. Postcard encodes a variant by its position.
@@ -74,7 +74,7 @@ fn unconverted(layout: &Layout) -> Result<Option<Vec<StoredRecord>>> {
 enum Head {
     /// In 0.5 a [`StoredFolder`] follows.
     Folder(Vec<u8>),
-    /// In 0.5 its folder, the number of names of its path inside that folder, and its [`Mark`] follow.
+    /// In 0.5 its folder, the number of names of its path inside that folder, and its [`Decision`] follow.
     File(OldFile),
     /// Only 0.3 and 0.4 wrote this.
     Forgotten(Id),
@@ -99,8 +99,14 @@ struct OldFile {
 
 impl OldFile {
     /// Today's record, for a file at `path` in the folder with this id at `top`.
-    fn in_folder(self, path: &Path, folder: FolderId, top: &Path, mark: Mark) -> StoredFile {
-        StoredFile {
+    fn in_folder(
+        self,
+        path: &Path,
+        folder: FolderId,
+        top: &Path,
+        decision: Decision,
+    ) -> ConvertedFile {
+        ConvertedFile {
             id: self.id,
             folder,
             folder_path: path_bytes(top),
@@ -109,7 +115,7 @@ impl OldFile {
             key: self.key,
             state: self.state,
             is_trusted: self.is_trusted,
-            mark,
+            decision,
         }
     }
 }
@@ -117,7 +123,7 @@ impl OldFile {
 /// What was read of the old log so far.
 #[derive(Default)]
 struct Conversion {
-    records: Vec<StoredRecord>,
+    records: Vec<Converted>,
     /// The path and the disk's root of each folder in `records`.
     folders: BTreeMap<FolderId, (Vec<u8>, Vec<u8>)>,
     /// Each file that `records` has listed for an original, as its folder and its path in that.
@@ -142,7 +148,7 @@ impl Conversion {
                 let folder: StoredFolder = postcard::from_bytes(rest).ok()?;
                 let place = (path.clone(), folder.disk_root.clone());
                 self.folders.insert(folder.id, place);
-                self.records.push(StoredRecord::Folder(path, folder));
+                self.records.push(Converted::Folder(path, folder));
             }
             Head::File(file) if rest.is_empty() => {
                 // In those versions an original has only one file, so this file replaces all others.
@@ -150,13 +156,13 @@ impl Conversion {
                 self.unassigned.insert(file.id, (self.position, file));
             }
             Head::File(file) => {
-                let (folder, depth, mark) = postcard::from_bytes(rest).ok()?;
+                let (folder, depth, decision) = postcard::from_bytes(rest).ok()?;
                 let path = path_from_bytes(file.path.clone())?;
-                let file = file.in_folder(&path, folder, path.ancestors().nth(depth)?, mark);
+                let file = file.in_folder(&path, folder, path.ancestors().nth(depth)?, decision);
                 self.unassigned.remove(&file.id);
                 let listed = self.listed.entry(file.id).or_default();
                 listed.push((folder, file.inside.clone()));
-                self.records.push(StoredRecord::File(file));
+                self.records.push(Converted::File(file));
             }
             Head::Forgotten(id) => {
                 self.forget(id);
@@ -164,29 +170,29 @@ impl Conversion {
             }
             Head::Released(id, key) => {
                 self.unassigned.remove(&id);
-                self.records.push(StoredRecord::Released(id, key));
+                self.records.push(Converted::Released(id, key));
             }
-            Head::Duplicate(id, key) => self.records.push(StoredRecord::Known(id, key)),
+            Head::Duplicate(id, key) => self.records.push(Converted::Known(id, key)),
             Head::Moved(id, from) if rest.is_empty() => {
                 self.moved_from.entry(id).or_insert(from);
             }
             Head::Moved(id, from) => {
                 let to = postcard::from_bytes(rest).ok()?;
-                self.records.push(StoredRecord::Moved(id, from, to));
+                self.records.push(Converted::Moved(id, from, to));
             }
             Head::MoveRecorded(id) => {
                 if self.moved_from.remove(&id).is_none() {
-                    self.records.push(StoredRecord::MoveRecorded(id));
+                    self.records.push(Converted::MoveRecorded(id));
                 }
             }
             Head::FolderRemoved(id) => {
                 self.folders.remove(&id);
-                self.records.push(StoredRecord::FolderRemoved(id));
+                self.records.push(Converted::FolderRemoved(id));
             }
             Head::FileRemoved(id, folder, inside) => {
                 self.unassigned.remove(&id);
                 self.records
-                    .push(StoredRecord::FileRemoved(id, folder, inside));
+                    .push(Converted::FileRemoved(id, folder, inside));
             }
         }
         Some(())
@@ -197,12 +203,12 @@ impl Conversion {
         self.unassigned.remove(&id);
         for (folder, inside) in self.listed.remove(&id).unwrap_or_default() {
             self.records
-                .push(StoredRecord::FileRemoved(id, folder, inside));
+                .push(Converted::FileRemoved(id, folder, inside));
         }
     }
 
     /// Puts each file of 0.3 and 0.4 into a folder on its own disk. A new folder counts as last seen at `seen_ms`.
-    fn finish(mut self, seen_ms: i64) -> Vec<StoredRecord> {
+    fn finish(mut self, seen_ms: i64) -> Vec<Converted> {
         // Keep the order of the log, so that the latest of several versions at one path wins.
         let mut files = Vec::from_iter(self.unassigned.into_values());
         files.sort_by_key(|(position, _)| *position);
@@ -219,16 +225,15 @@ impl Conversion {
             let folder = *by_place.entry(place).or_insert_with(|| {
                 let new = StoredFolder::reconstructed(top, disk_root, seen_ms);
                 let id = new.id;
-                self.records
-                    .push(StoredRecord::Folder(path_bytes(top), new));
+                self.records.push(Converted::Folder(path_bytes(top), new));
                 id
             });
             if let Some(from) = self.moved_from.remove(&file.id) {
                 let to = Some(file.path.clone());
-                self.records.push(StoredRecord::Moved(file.id, from, to));
+                self.records.push(Converted::Moved(file.id, from, to));
             }
-            let file = file.in_folder(&path, folder, top, Mark::Listed);
-            self.records.push(StoredRecord::File(file));
+            let file = file.in_folder(&path, folder, top, Decision::Listed);
+            self.records.push(Converted::File(file));
         }
         self.records
     }

@@ -6,12 +6,12 @@
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use kinfolio_catalog::cloud_link::CloudLink;
-use kinfolio_catalog::{FileHash, Held, LinkId, Publication, View};
+use kinfolio_catalog::{FileHash, LinkId, Publication, View, WaitingRecord};
 use kinfolio_core::Core;
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::reading::query::{self, Searcher};
 use kinfolio_core::writing::publishing::Audience;
-use kinfolio_core::writing::{held, publishing};
+use kinfolio_core::writing::{publishing, waiting};
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_sharing::lists;
 
@@ -27,7 +27,7 @@ pub(super) async fn record(searcher: &Searcher) -> Result<bool> {
     audiences.retain(|one| due.contains_key(&one.link));
     let mut in_cloud = view.cloud_links()?;
     in_cloud.retain(|link| due.contains_key(&LinkId(link.id)));
-    let has_held = view.count_held()? > 0;
+    let has_held = view.count_waiting()? > 0;
     drop(view);
     // A device that has just joined does not have the links yet.
     if core.projection().catching_up.expect_done().is_err() {
@@ -83,10 +83,10 @@ pub(super) async fn record(searcher: &Searcher) -> Result<bool> {
     // Each PC applies what it has held itself, so that nothing is applied twice.
     let members = BTreeSet::from_iter(core.node().status().members.iter().map(|member| member.id));
     let here = core.device();
-    let is_due = move |_: &View, Held { change, .. }: &Held| {
+    let is_due = move |_: &View, WaitingRecord { change, .. }: &WaitingRecord| {
         Ok(!change.unhides && (change.holder == here || !members.contains(&change.holder)))
     };
-    held::answer(core, true, is_due).await?;
+    waiting::answer(core, true, is_due).await?;
     Ok(true)
 }
 

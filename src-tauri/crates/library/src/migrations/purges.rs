@@ -17,6 +17,9 @@ use super::old_files;
 
 const POSTPONED: &str = "purges.json";
 
+/// The name of a [`Cancelled`] in the device store. After a loss, the status no longer mentions the purge.
+pub(super) const CANCELLED: &str = "cancelled-purge";
+
 /// The status stops mentioning the purge after this time, because people may have decided to keep the photos.
 const REPORTED_MS: u64 = 30 * 86_400_000;
 
@@ -29,26 +32,23 @@ struct Cancelled {
     files: Vec<FileHash>,
 }
 
-fn cancelled(layout: &Layout) -> StateFile<Cancelled> {
-    StateFile::json(layout.root().join("cancelled-purge.json"))
-}
-
 pub(super) fn cancel(layout: &Layout) -> Result<()> {
     let postponed = old_files::read::<Postponed>(layout, POSTPONED, StateFile::json)?;
     let files = Vec::from_iter(postponed.unwrap_or_default().into_keys());
     if !files.is_empty() {
         let at_ms = now_ms();
-        cancelled(layout).write(&Cancelled { at_ms, files })?;
+        let cancelled = layout.store().json::<Cancelled>(CANCELLED);
+        cancelled.write(&Cancelled { at_ms, files })?;
     }
     old_files::remove(layout, POSTPONED)
 }
 
 /// Whether a purge was cancelled not long ago, and one of its photos is still in the trash.
 pub(crate) async fn has_cancelled_purge(core: &Core) -> Result<bool> {
-    let file = cancelled(core.layout());
+    let cancelled = core.layout().store().json::<Cancelled>(CANCELLED);
     let look = core.read(move |view| {
         let is_recent = |purge: &Cancelled| now_ms().abs_diff(purge.at_ms) < REPORTED_MS;
-        let purge = file.read_cache().filter(is_recent);
+        let purge = cancelled.read().ok().flatten().filter(is_recent);
         for id in purge.into_iter().flat_map(|purge| purge.files) {
             let photo = view.photo(&id)?;
             if photo.is_some_and(|photo| photo.trashed && !photo.purged) {

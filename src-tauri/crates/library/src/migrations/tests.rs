@@ -6,8 +6,8 @@ use std::fs;
 
 use kinfolio_catalog::{DeviceId, FileHash, FolderId};
 use kinfolio_core::folder::files::AppendLog;
-use kinfolio_core::stores::in_place::journal::{StoredFolder, path_bytes};
-use kinfolio_core::stores::in_place::{InPlace, Mark};
+use kinfolio_folders::stored::{StoredFolder, path_bytes};
+use kinfolio_folders::{Decision, Folders, SidecarValues};
 use kinfolio_stores::FileState;
 use serde_json::{Value, json};
 use tempfile::TempDir;
@@ -70,7 +70,7 @@ impl Old {
 
     /// The paths of the files that the new list has for the original with this number.
     fn paths_of(&self, number: u8) -> Vec<PathBuf> {
-        let list = InPlace::open(&self.layout).unwrap();
+        let list = Folders::open(self.layout.root()).unwrap();
         let files = list.files_of(&FileHash([number; 32]));
         files.into_iter().map(|file| file.path).collect()
     }
@@ -124,18 +124,15 @@ fn a_library_of_a_later_version_is_refused_untouched() {
 #[test]
 fn a_step_that_has_failed_runs_at_the_next_start() {
     let old = Old::new();
-    old.put("watched/card.seen", [1; 20]);
-    let obstacle = old.layout.watched().join("card.log");
-    fs::create_dir(&obstacle).unwrap();
+    let obstacle = old.layout.watched().join("card.seen");
+    fs::create_dir_all(&obstacle).unwrap();
+    old.put("watched/card.log", [1; 20]);
     assert!(Migrating::begin(&old.layout).is_err());
-    assert_eq!(old.names(), ["migrations.json", "watched/card.seen"]);
+    assert_eq!(old.names(), ["migrations.json", "watched/card.log"]);
 
     fs::remove_dir(&obstacle).unwrap();
     old.migrate();
-    assert_eq!(old.names(), ["migrations.json", "watched/card.log"]);
-    let mut seen = Vec::new();
-    AppendLog::read(&obstacle, |record| seen.extend_from_slice(record)).unwrap();
-    assert_eq!(seen, [1; 16]);
+    assert_eq!(old.names(), ["migrations.json"]);
 }
 
 #[test]
@@ -225,7 +222,10 @@ fn files_without_a_folder_get_the_outermost_one_that_was_searched() {
     assert_eq!(old.paths_of(1), [old.own("Pictures/2019/lake.jpg")]);
     assert_eq!(old.paths_of(2), [old.own("Scans/scan.jpg")]);
     assert!(old.paths_of(3).is_empty());
-    let folders = InPlace::open(&old.layout).unwrap().folders().into_iter();
+    let folders = Folders::open(old.layout.root())
+        .unwrap()
+        .statuses()
+        .into_iter();
     let folders = folders.map(|status| {
         (
             status.folder.path,
@@ -249,7 +249,7 @@ fn files_keep_their_folder_unless_an_earlier_version_has_listed_them_since() {
     let in_folder = |number, path| {
         [
             old.file_record(number, path),
-            encoded(&(id, 2_usize, Mark::Listed)),
+            encoded(&(id, 2_usize, Decision::Listed)),
         ]
         .concat()
     };
@@ -263,7 +263,7 @@ fn files_keep_their_folder_unless_an_earlier_version_has_listed_them_since() {
 
     assert_eq!(old.paths_of(1), [top.join("2019/lake.jpg")]);
     assert_eq!(old.paths_of(2), [top.join("hill.jpg")]);
-    let folders = InPlace::open(&old.layout).unwrap().folders();
+    let folders = Folders::open(old.layout.root()).unwrap().statuses();
     assert_eq!(
         Vec::from_iter(folders.iter().map(|status| status.folder.id)),
         [id]
@@ -279,15 +279,71 @@ fn an_old_list_never_replaces_the_new_one() {
     let migrated = old.files();
     assert_eq!(
         old.names(),
-        [
-            "files-in-place.log",
-            "migrations.json",
-            "spare/files-in-place.log"
-        ]
+        ["device.db", "device.db-journal", "migrations.json"]
     );
 
     old.put_list(&[]);
     old.put("migrations.json", "damaged");
     old.migrate();
     assert_eq!(old.files(), migrated);
+}
+
+#[test]
+fn imported_files_keep_their_sidecars_and_damaged_ones_their_reports() {
+    let old = Old::new();
+    let [photo, damaged, stopped] = ["Inbox/a.jpg", "Inbox/b.jpg", "Inbox"].map(|it| old.own(it));
+    let source = |number: u8, path: &std::path::Path| {
+        [&[number; 48][..], &[1; 8], &[2; 8], &path_bytes(path)].concat()
+    };
+    let put_log = |name: &str, records: Vec<Vec<u8>>| {
+        let log = AppendLog::open(old.layout.root().join(name), |_| {}, || Ok(()));
+        log.unwrap().replace(records).unwrap();
+    };
+    let values =
+        SidecarValues::from([("a.xmp".to_owned(), kinfolio_catalog::FileValues::default())]);
+    let good = FileHash([2; 32]);
+    let files = BTreeMap::from([(
+        damaged.clone().into_os_string(),
+        (good, FileState::default(), false),
+    )]);
+    let folders = BTreeMap::from([(
+        stopped.into_os_string(),
+        (vec!["inbox"], Vec::<String>::new(), false),
+    )]);
+    // The second run stands for one that was killed before it deleted the old files.
+    for _ in 0..2 {
+        put_log("sources.log", vec![source(1, &photo), source(2, &damaged)]);
+        put_log(
+            "sidecars.log",
+            vec![serde_json::to_vec(&([1_u8; 16], &values)).unwrap()],
+        );
+        old.put(
+            "damaged-files",
+            encoded(&(&files, &folders, vec![[7_u8; 16]])),
+        );
+        old.put("migrations.json", "damaged");
+        old.migrate();
+
+        assert_eq!(
+            old.names(),
+            ["device.db", "device.db-journal", "migrations.json"]
+        );
+        let table = Folders::open(old.layout.root()).unwrap();
+        let imported = table.imported_at(&[1; 16]).unwrap().unwrap();
+        assert_eq!(
+            (imported.id, &imported.two_sidecars),
+            (FileHash([1; 32]), &values)
+        );
+        assert_eq!(
+            table.imported_from(imported.id).unwrap(),
+            std::slice::from_ref(&photo)
+        );
+        let reported = table.damaged().into_iter().map(|it| (it.path, it.original));
+        assert_eq!(Vec::from_iter(reported), [(damaged.clone(), good)]);
+        let stopped = table
+            .in_use()
+            .into_iter()
+            .map(|it| (it.following, it.stopped.unwrap().tags));
+        assert_eq!(Vec::from_iter(stopped), [(None, vec!["inbox".to_owned()])]);
+    }
 }

@@ -1,28 +1,24 @@
 //! Converts the files in the folder `watched`.
 
-use std::fs;
 use std::path::PathBuf;
 
 use kinfolio_catalog::{FolderId, Following};
 use kinfolio_common::files;
 use kinfolio_core::error::{IoContext, Result};
-use kinfolio_core::folder::files::{AppendLog, StateFile};
+use kinfolio_core::folder::files::StateFile;
 use kinfolio_core::folder::layout::Layout;
-use kinfolio_core::stores::in_place::InPlace;
+use kinfolio_folders::Folders;
 use serde::{Deserialize, Serialize};
 
 use super::old_files;
 
-/// Moves the fingerprints that version 0.2 has written to a folder's `*.seen` into the folder's log. Without them, the
-/// file of a photo that was purged would count as new. A fingerprint that is in the log twice does no harm.
-pub(super) fn convert_seen_files(layout: &Layout) -> Result<()> {
-    for path in old_files::with_ending(&layout.watched(), "seen")? {
-        let bytes = fs::read(&path).doing("read", &path)?;
-        // A crash can have left a part of a fingerprint at the end.
-        let (fingerprints, _) = bytes.as_chunks::<16>();
-        let mut log = AppendLog::open(path.with_extension("log"), |_| {}, || Ok(()))?;
-        log.append(fingerprints.chunks(1024).map(<[[u8; 16]]>::as_flattened))?;
-        files::remove_file(&path).doing("remove", &path)?;
+/// Deletes the fingerprints of the files that were seen in watched folders. A fingerprint does not give its path back.
+/// So the first scan hashes these files, and passes over those that the library has or has purged.
+pub(super) fn delete_seen_files(layout: &Layout) -> Result<()> {
+    for ending in ["seen", "log"] {
+        for path in old_files::with_ending(&layout.watched(), ending)? {
+            files::remove_file(&path).doing("remove", &path)?;
+        }
     }
     Ok(())
 }
@@ -40,7 +36,7 @@ struct Entry {
     follows: Option<FolderId>,
 }
 
-/// Takes the folders in place out of `folders.json`, once the list of folders in place says that they are followed.
+/// Takes the folders in place out of `folders.json`, once the table says that they are followed.
 pub(super) fn follow_folders_in_place(layout: &Layout) -> Result<()> {
     let file = StateFile::<Vec<Entry>>::json(layout.watched().join("folders.json"));
     let entries = file.read_if_intact()?.unwrap_or_default();
@@ -49,7 +45,7 @@ pub(super) fn follow_folders_in_place(layout: &Layout) -> Result<()> {
     if followed.is_empty() {
         return Ok(());
     }
-    let in_place = InPlace::open(layout)?;
+    let in_place = Folders::open(layout.root())?;
     for entry in followed {
         // A folder that has left the list on purpose is gone from its path too. Otherwise the list was damaged.
         let is_lost = |id| in_place.folder(id).is_none() && entry.path.is_dir();

@@ -12,7 +12,6 @@
 mod compaction;
 mod copies;
 mod hash;
-mod held_rows;
 mod household;
 mod labels;
 mod listing;
@@ -33,6 +32,7 @@ mod update;
 mod upload_notes;
 mod versions;
 mod view;
+mod waiting_rows;
 mod whole_photos;
 mod working;
 mod writing;
@@ -51,12 +51,14 @@ use redb::{Database, DatabaseError, ReadableDatabase, StorageError};
 pub use copies::{CopyLocations, Leftovers, ListedOriginal, RecordedCopies, Safety};
 pub use kinfolio_edits::*;
 pub use member_versions::MemberVersions;
-pub use published::{AlbumMark, LinkList};
+pub use published::{AlbumRef, LinkList};
 pub use replay::Source;
-pub use snapshot::{BlockMark, Snapshot};
+pub use snapshot::{BlockRef, Snapshot};
 use storage::Disk;
 pub use update::Update;
-pub use view::{Cursor, Divided, Held, Marks, Naming, Outline, PlaceConsent, Revision, View};
+pub use view::{
+    Cursor, Divided, Marks, Naming, Outline, PlaceConsent, Revision, View, WaitingRecord,
+};
 
 /// Name of the file in the catalogue's folder.
 const FILE: &str = "catalog.redb";

@@ -116,7 +116,7 @@ pub(super) fn reach(edit: &LibraryEdit) -> Option<&[FileHash]> {
         | LibraryEdit::Verified { .. }
         | LibraryEdit::BackupFound(_)
         | LibraryEdit::Supports(_)
-        | LibraryEdit::Held(_)
+        | LibraryEdit::Waiting(_)
         | LibraryEdit::Reported(_)
         | LibraryEdit::CloudLink(..)
         | LibraryEdit::AccessPaused(_)

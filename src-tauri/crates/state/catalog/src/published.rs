@@ -37,7 +37,7 @@ pub struct LinkList {
 
 /// An album, by which it is found again after renames. A list that is not in the ledger needs this.
 #[derive(Clone, Debug)]
-pub struct AlbumMark {
+pub struct AlbumRef {
     name: String,
     /// The renames that had led to this name.
     known: BTreeSet<EditId>,
@@ -45,22 +45,22 @@ pub struct AlbumMark {
 
 /// Methods fail only if the file cannot be read.
 impl View {
-    /// Marks the album that has this name now.
-    pub fn mark_album(&self, name: &str) -> Result<AlbumMark, CatalogError> {
+    /// A reference to the album that has this name now.
+    pub fn album_ref(&self, name: &str) -> Result<AlbumRef, CatalogError> {
         let known = self.renames()?.iter().map(|(by, _)| by.edit()).collect();
-        Ok(AlbumMark {
+        Ok(AlbumRef {
             name: name.to_owned(),
             known,
         })
     }
 
-    /// The name that a marked album has now. `None` if it was removed.
-    pub fn album_now(&self, mark: &AlbumMark) -> Result<Option<String>, CatalogError> {
-        let mut name = Some(mark.name.clone());
+    /// The name that this album has now. `None` if it was removed.
+    pub fn album_now(&self, album: &AlbumRef) -> Result<Option<String>, CatalogError> {
+        let mut name = Some(album.name.clone());
         for (by, rename) in self.renames()? {
             if rename.list == LabelKind::Albums
                 && Some(&rename.from) == name.as_ref()
-                && !mark.known.contains(&by.edit())
+                && !album.known.contains(&by.edit())
             {
                 name = rename.to;
             }

@@ -23,11 +23,11 @@ use kinfolio_edits::merge::{Author, Names, PreviousValues};
 use kinfolio_edits::payload::{DecodeError, DecodedEdit, EditContext, LibraryEdit, PhotoChange};
 use kinfolio_edits::upload_note::UploadNote;
 
-use crate::held_rows::HeldRow;
 use crate::pending_rights::Rights;
 use crate::published::Lists;
 use crate::row::{HistoryKind, HistoryRow, PhotoRow, UnseenRow};
 use crate::state::{EditPosition, Verified};
+use crate::waiting_rows::WaitingRow;
 use crate::working::{WORKING_MAX, Working};
 use crate::writing::Tables;
 use crate::{CatalogError, LinkId, tables};
@@ -169,7 +169,7 @@ impl<'t> Replay<'t> {
                 if place.context.phone.is_some() {
                     self.state.put_payload(place.at(), payload)?;
                 }
-                self.state.discard_held_of(name)?;
+                self.state.discard_waiting_of(name)?;
                 self.undo(place, name)
             }
             LibraryEdit::Verified {
@@ -237,15 +237,17 @@ impl<'t> Replay<'t> {
             LibraryEdit::BackupFound(folder) => self
                 .state
                 .put_backup_folder(place.author.stamp.edit().device, folder),
-            LibraryEdit::Held(change) => {
-                let row = HeldRow {
+            LibraryEdit::Waiting(change) => {
+                let row = WaitingRow {
                     by: place.author.stamp,
                     action: place.context.action.map(|action| action.0),
                 };
                 self.state.put_payload(place.at(), payload)?;
-                self.state.put_held_change(change.id, &row)
+                self.state.put_waiting_change(change.id, &row)
             }
-            LibraryEdit::Answered(ids) => ids.iter().try_for_each(|id| self.state.take_held(*id)),
+            LibraryEdit::Answered(ids) => {
+                ids.iter().try_for_each(|id| self.state.take_waiting(*id))
+            }
             LibraryEdit::Reported(report) => self
                 .state
                 .put_report(place.author.stamp.edit().device, report),

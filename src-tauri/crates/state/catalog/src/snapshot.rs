@@ -37,17 +37,17 @@ pub struct Snapshot {
 
 /// A block, with enough of its hash to tell it from the block of another history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct BlockMark {
+pub struct BlockRef {
     /// Its height.
     pub height: Height,
     /// The beginning of its hash.
-    pub mark: u64,
+    pub hash_prefix: u64,
 }
 
-impl BlockMark {
+impl BlockRef {
     /// Whether it is the block with this hash.
     pub fn is(self, block: BlockHash) -> bool {
-        self.mark == tables::mark(block)
+        self.hash_prefix == tables::mark(block)
     }
 }
 
@@ -71,11 +71,14 @@ impl Snapshot {
     }
 
     /// The last block applied.
-    pub fn tip(&self) -> Result<Option<BlockMark>, CatalogError> {
+    pub fn tip(&self) -> Result<Option<BlockRef>, CatalogError> {
         let meta = self.transaction.open_table(tables::META)?;
-        let mark = meta.get(tables::META_TIP)?.map(|tip| tip.value());
-        let both = self.height().zip(mark);
-        Ok(both.map(|(height, mark)| BlockMark { height, mark }))
+        let hash_prefix = meta.get(tables::META_TIP)?.map(|tip| tip.value());
+        let both = self.height().zip(hash_prefix);
+        Ok(both.map(|(height, hash_prefix)| BlockRef {
+            height,
+            hash_prefix,
+        }))
     }
 
     /// A photo, also if it is in the trash.

@@ -5,13 +5,13 @@
 
 mod adoption;
 mod changes;
-mod held;
 mod month;
 mod outline;
 mod pending;
 mod people;
 mod place_consent;
 mod undoing;
+mod waiting;
 mod whole_photos;
 mod withheld_files;
 
@@ -33,9 +33,9 @@ use crate::unlisted::Apart;
 use crate::{Catalog, CatalogError, LinkId, Snapshot, tables};
 pub use adoption::Divided;
 pub use changes::Cursor;
-pub use held::Held;
 pub use outline::{Marks, Outline};
 pub use place_consent::{Naming, PlaceConsent};
+pub use waiting::WaitingRecord;
 
 /// Counts the changes of the view, by blocks and by pending edits; 0 is before the first.
 pub type Revision = u64;

@@ -24,7 +24,6 @@ pub mod projection;
 pub mod reading;
 pub mod stores;
 pub mod tasks;
-pub mod unseen;
 pub mod writing;
 
 use std::path::Path;
@@ -87,7 +86,7 @@ impl Core {
     /// Stops all jobs and background workers, and waits for them.
     pub async fn stop_tasks(&self) {
         self.tasks().closing().cancel();
-        self.stores().in_place.stop();
+        self.stores().folders.stop();
         self.tasks().wait().await;
     }
 

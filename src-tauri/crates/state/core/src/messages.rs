@@ -10,7 +10,6 @@ kinfolio_messages::messages! {
     SECRETS_LOST = "library.secrets_lost", "the file {name} of this PC was lost or damaged, so no password works here and hidden photos stay locked. Turn on another PC of the household, or set or remove the password in the settings";
     SESSIONS_LOST = "library.sessions_lost", "the file {name} of this PC was lost or damaged, so all browsers were signed out. Sign in again";
     TOKEN_LOST = "library.token_lost", "the file {name} of this PC was lost or damaged, so it has a new token, and all browsers were signed out. Give the new token to the programs that used the old one";
-    PLACES_LOST = "library.folders_in_place_lost", "the file {name} of this PC was lost or damaged, so it may not find photos that were left in place. Import their folders again";
     SETTINGS_LOST = "library.settings_lost", "the file {name} of this PC is empty, so its limits and addresses are the usual ones. If you had changed them, enter them again";
     FILE_PUT_BACK = "library.file_put_back", "the file {name} of this PC was lost or damaged, and was put back from its copy. If that happens again, have the disk checked";
     FILE_LOST = "library.file_lost", "the file {name} of this PC was lost or damaged, and so was its copy. Look whether your devices, watched and updated folders and backup are as you left them";

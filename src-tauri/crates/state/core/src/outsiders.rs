@@ -9,8 +9,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
 use kinfolio_catalog::{
-    ActionName, DecodedEdit, DeviceId, EditContext, FileHash, HeldChange, HeldId, LibraryEdit,
-    PhotoChange, Report, View,
+    ActionName, DecodedEdit, DeviceId, EditContext, FileHash, LibraryEdit, PhotoChange, Report,
+    View, WaitingChange, WaitingId,
 };
 use kinfolio_environment::random;
 use kinfolio_node::{Batch, Payload};
@@ -30,7 +30,7 @@ pub struct Guard {
     /// The actions in the batches of stolen devices that have passed and hide nothing. They may be undone.
     harmless_actions: BTreeSet<ActionName>,
     /// What this guard has made wait.
-    unhidings: Vec<(HeldId, Unhiding)>,
+    unhidings: Vec<(WaitingId, Unhiding)>,
 }
 
 /// A change of another branch that would make hidden photos visible.
@@ -135,7 +135,7 @@ impl Guard {
                     }));
                 }
                 LibraryEdit::Undo(name) if self.may_unhide(name)? => {
-                    more.push(self.hold(HeldId(random()), &edit, context));
+                    more.push(self.hold(WaitingId(random()), &edit, context));
                     *payload = Bytes::new();
                 }
                 _ => {}
@@ -149,7 +149,7 @@ impl Guard {
             Vec::from_iter(unhiding.photos.clone()),
             unhiding.change.clone(),
         );
-        let id = HeldId(random());
+        let id = WaitingId(random());
         let record = self.hold(
             id,
             &LibraryEdit::Change { photos, change },
@@ -210,8 +210,8 @@ impl Guard {
     }
 
     /// The record that lets an edit of another branch wait until a person answers.
-    fn hold(&self, id: HeldId, edit: &LibraryEdit, context: EditContext) -> Bytes {
-        let change = HeldChange {
+    fn hold(&self, id: WaitingId, edit: &LibraryEdit, context: EditContext) -> Bytes {
+        let change = WaitingChange {
             id,
             holder: self.here,
             albums: Vec::new(),
@@ -219,14 +219,14 @@ impl Guard {
             is_adopted: true,
             edit: edit.encode(),
         };
-        LibraryEdit::Held(Box::new(change)).encode_on(context)
+        LibraryEdit::Waiting(Box::new(change)).encode_on(context)
     }
 
     /// The records that let all these edits wait, such as those that a migration finds outside the ledger. An edit that
     /// cannot be decoded gets an empty payload.
     pub fn hold_all(&self, payloads: &[Bytes]) -> Vec<Bytes> {
         let hold = |payload: &Bytes| match LibraryEdit::decode_with(payload) {
-            Ok(read) => self.hold(HeldId(random()), &read.edit, read.context),
+            Ok(read) => self.hold(WaitingId(random()), &read.edit, read.context),
             Err(_) => Bytes::new(),
         };
         payloads.iter().map(hold).collect()

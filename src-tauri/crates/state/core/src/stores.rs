@@ -2,17 +2,16 @@
 //! What other devices and the backup hold is in [`crate::copies`].
 
 pub mod claims;
-pub mod in_place;
 
 use std::io;
 use std::sync::Arc;
 
 use bytes::Bytes;
 use futures_util::stream::BoxStream;
+use kinfolio_folders::Folders;
 use kinfolio_stores::{ConvertedVideos, OriginalStore, PreviewStore};
 
 use claims::Claims;
-use in_place::InPlace;
 
 /// The bytes of a file, piece by piece.
 pub type ByteStream = BoxStream<'static, io::Result<Bytes>>;
@@ -21,8 +20,8 @@ pub type ByteStream = BoxStream<'static, io::Result<Bytes>>;
 pub struct Stores {
     /// The originals, including those in place.
     pub originals: OriginalStore,
-    /// The list of the originals that are read from a person's own folders.
-    pub in_place: Arc<InPlace>,
+    /// The family's own folders, and the originals that are read from them.
+    pub folders: Arc<Folders>,
     /// The previews.
     pub previews: PreviewStore,
     /// The videos that were converted for browsers.

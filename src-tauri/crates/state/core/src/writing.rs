@@ -4,12 +4,12 @@
 //! that wait for a person ([`held`]), [`publishing`] through links, purges that conflict with other work
 //! ([`purge_conflict`]), [`reports`] of stolen devices, the progress of [`large_changes`], and a [`wrong_clock`].
 
-pub mod held;
 pub mod large_changes;
 pub mod publishing;
 pub mod purge_conflict;
 pub mod reports;
 pub mod submit;
+pub mod waiting;
 pub mod wrong_clock;
 
 use tokio::sync::{Mutex, MutexGuard};

@@ -11,7 +11,6 @@ mod conflict;
 pub mod field;
 pub mod folder_in_place;
 pub mod guess;
-pub mod held;
 pub mod ids;
 pub mod instant;
 pub mod label;
@@ -31,6 +30,7 @@ mod settings_error;
 mod span;
 pub mod standing;
 pub mod upload_note;
+pub mod waiting;
 pub mod whole_photo;
 mod writer;
 
@@ -45,7 +45,6 @@ pub use kinfolio_metadata::{
 pub use field::{FieldError, FieldType};
 pub use folder_in_place::{FolderId, FolderLog, FolderRecord, FolderState, Following};
 pub use guess::{Answer, Guess, GuessSource};
-pub use held::{HeldChange, HeldId};
 pub use ids::{ActionId, FileHash, ImportId};
 pub use label::{LabelError, LabelKind, LabelRename};
 pub use own_place::{OwnPlace, PlaceChange};
@@ -67,4 +66,5 @@ pub use settings::{
 };
 pub use standing::{Report, Standings};
 pub use upload_note::{InboxFile, SenderId, Sha1, UploadNote};
+pub use waiting::{WaitingChange, WaitingId};
 pub use whole_photo::Role;

@@ -16,7 +16,6 @@ use kinfolio_metadata::{Contents, Drawing, Metadata};
 
 use crate::cloud_link::{self, CloudLinkId};
 use crate::folder_in_place::FolderRecord;
-use crate::held::{HeldChange, HeldId};
 pub use crate::ids::ActionName;
 use crate::ids::{ActionId, FileHash, ImportId};
 use crate::label::{LabelKind, LabelRename};
@@ -27,6 +26,7 @@ use crate::rules::RulesVersion;
 use crate::settings::SettingsChange;
 use crate::standing::Report;
 use crate::upload_note::{SenderId, UploadNote};
+use crate::waiting::{WaitingChange, WaitingId};
 use version::{FileChange, FileMove};
 
 pub use change::{ChangeError, PhotoChange, labels};
@@ -187,9 +187,9 @@ pub enum LibraryEdit {
     /// The feature level that the author supported. Only ledgers of the formats 2 to 5 have it.
     Supports(u32),
     /// An edit waits. Undoing the action in whose context it is written discards it.
-    Held(Box<HeldChange>),
+    Waiting(Box<WaitingChange>),
     /// These changes no longer wait. What is applied of them is written beside this edit.
-    Answered(Vec<HeldId>),
+    Answered(Vec<WaitingId>),
     /// A person removes a device, or says that it is in other hands.
     Reported(Report),
     /// Something has happened to a link whose files are in a cloud.

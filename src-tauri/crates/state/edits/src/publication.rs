@@ -8,10 +8,10 @@ use kinfolio_metadata::{Adjustments, Position, WallTime};
 use serde::{Deserialize, Serialize};
 
 use crate::author::{Renames, Stamp};
-use crate::held::HeldId;
 use crate::ids::FileHash;
 use crate::label::LabelKind;
 use crate::upload_note::SenderId;
+use crate::waiting::WaitingId;
 use crate::writer::Writer;
 
 hex_id!(
@@ -57,7 +57,7 @@ pub struct Publication {
     /// The photos that a smart album no longer finds.
     pub withdrawn: Vec<FileHash>,
     /// The changes that a person does not want to share. One without a file is that of the title.
-    pub left_out: Vec<(Option<FileHash>, HeldId)>,
+    pub left_out: Vec<(Option<FileHash>, WaitingId)>,
     /// Whether it records what a link from before these lists has shown. Each PC does that after its update, and only
     /// the first counts: the second must not publish what the family has changed since. The title comes last.
     pub is_migrated: bool,
@@ -73,7 +73,7 @@ pub struct PublishedList {
     /// The name that visitors read.
     pub title: String,
     /// The new name of its album, if a person has left that out.
-    pub left_out: Option<HeldId>,
+    pub left_out: Option<WaitingId>,
     /// The phone or token that has made the link. The link ends with it.
     pub maker: Option<SenderId>,
     /// Whether its files are in a cloud. They cannot be changed, so a photo that loses its caption leaves the link.
@@ -88,7 +88,7 @@ pub struct ListEntry {
     /// `None` if the photo was withdrawn or left out.
     pub photo: Option<PublishedPhoto>,
     /// The change of the photo that a person does not want to share.
-    pub left_out: Option<HeldId>,
+    pub left_out: Option<WaitingId>,
     /// The edit that has last published the photo, withdrawn it or left it out.
     pub by: Stamp,
 }

@@ -26,7 +26,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 
-use kinfolio_catalog::{BlockMark, CatalogError, Cursor, Height, OwnPlace, View};
+use kinfolio_catalog::{BlockRef, CatalogError, Cursor, Height, OwnPlace, View};
 use kinfolio_common::files::{self, is_disk_full};
 use parking_lot::Mutex;
 use tantivy::collector::Collector;
@@ -79,7 +79,7 @@ struct Inner {
     /// How far the catalogue is indexed.
     cursor: Mutex<Cursor>,
     /// See [`Index::origin`].
-    origin: Option<BlockMark>,
+    origin: Option<BlockRef>,
     /// Whether the number of documents was compared with the catalogue since the index was opened.
     is_counted: AtomicBool,
     /// The photos that the running update has done, and has to do.
@@ -214,7 +214,7 @@ impl Index {
 
     /// A block of the history that the index was from when it was opened. If the ledger has another block at that
     /// height, the index is from another copy of the library, and must [begin again](Index::begin_again).
-    pub fn origin(&self) -> Option<BlockMark> {
+    pub fn origin(&self) -> Option<BlockRef> {
         self.inner.origin
     }
 

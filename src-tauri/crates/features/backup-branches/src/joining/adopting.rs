@@ -21,7 +21,7 @@ use kinfolio_node::{
     Signed, Signers, Summary,
 };
 
-use super::held;
+use super::waiting_parts;
 use crate::messages::UNKNOWN_DEVICE;
 
 /// The author of the edits that a restore adds because of a *gap*, which is a part of the ledger that is lost in the
@@ -177,14 +177,14 @@ impl<'a> Adopter<'a> {
         }
     }
 
-    /// How much of each batch the ledger has. A second copy (see `held.rs`) counts as present if its first copy is.
+    /// How much of each batch the ledger has. A second copy (`waiting_parts`) counts as present if its first copy is.
     pub(super) async fn coverage(&self, batches: &[&Batch]) -> Result<Vec<Coverage>> {
         let ranges = batches.iter().flat_map(|batch| {
             let range = Summary::of(batch).range;
-            let [mark, other_mark] = held::marks(range.first()).map(EditRange::of);
+            let [mark, other_mark] = waiting_parts::division_ids(range.first()).map(EditRange::of);
             [
                 range,
-                EditRange::of(held::counterpart(range.first())),
+                EditRange::of(waiting_parts::counterpart(range.first())),
                 mark,
                 other_mark,
             ]
@@ -246,7 +246,7 @@ impl<'a> Adopter<'a> {
             findings.signers.learn_members(batch);
         }
         // A mark of version 0.4 has no edits to judge. It is copied as it is.
-        if held::is_mark(&summary) {
+        if waiting_parts::is_division_record(&summary) {
             if coverage == Coverage::Nothing && wait.is_none() {
                 self.copies
                     .push(empty_copy(summary.range.first(), summary.seen));
@@ -264,7 +264,7 @@ impl<'a> Adopter<'a> {
             let parts = block_in_place(|| divide(self.guard.view(), self.node, batch))?;
             let payloads = Vec::from_iter(parts.into_iter().map(|part| part.now));
             self.copies.push(second_copy(
-                held::mirror(source.first),
+                waiting_parts::mirror(source.first),
                 &source,
                 summary.range,
                 self.guard.hold_all(&payloads),
@@ -320,8 +320,14 @@ impl<'a> Adopter<'a> {
         } else {
             block_in_place(|| self.guard.adopt(source.first.device, payloads))?
         };
-        let second = (!more.is_empty())
-            .then(|| second_copy(held::second_copy_id(source.first), &source, range, more));
+        let second = (!more.is_empty()).then(|| {
+            second_copy(
+                waiting_parts::second_copy_id(source.first),
+                &source,
+                range,
+                more,
+            )
+        });
         let first = Batch::unsigned_copy(source.first, source.base, source.seen, now);
         self.copies.extend([first].into_iter().chain(second));
         Ok(())

@@ -17,7 +17,7 @@ use kinfolio_node::{
 
 use super::adopting::{Adopter, BatchPosition, BranchHistory, Findings};
 use super::stored_branches::{self, StoredBranch};
-use crate::segments::{self, intact_copies, next_existing};
+use crate::segments::{self, intact_excerpts, next_existing};
 use crate::store_error;
 use crate::{BranchRange, Entries, confirmed};
 
@@ -180,7 +180,7 @@ impl OtherBranches {
         let mut gap_start = None;
         loop {
             let Some(mut excerpts) =
-                intact_copies(store, &branch.range, cursor.next_segment, is_thorough).await?
+                intact_excerpts(store, &branch.range, cursor.next_segment, is_thorough).await?
             else {
                 let later = if is_thorough {
                     next_existing(store, &branch.range, cursor.next_segment).await?

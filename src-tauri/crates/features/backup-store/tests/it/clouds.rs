@@ -167,7 +167,7 @@ async fn a_profile_and_the_variables_of_the_azure_cli_reach_their_stores() {
         home.path().display()
     );
     let backup = open("s3://photos", &variables, "").unwrap();
-    assert!(backup.mark().await.unwrap().is_none());
+    assert!(backup.marker().await.unwrap().is_none());
     let signed = store.requests()[0]
         .header("authorization")
         .unwrap()
@@ -285,7 +285,7 @@ async fn an_upload_that_gets_no_answer_is_given_up() {
         "AWS_ENDPOINT={} AWS_ALLOW_HTTP=true AWS_SKIP_SIGNATURE=true AWS_READ_TIMEOUT=100ms";
     let backup = open("s3://photos", variables, &gateway.address).unwrap();
     let error = backup
-        .set_mark(vec![0; 4000].into(), true)
+        .set_marker(vec![0; 4000].into(), true)
         .await
         .unwrap_err();
     assert!(

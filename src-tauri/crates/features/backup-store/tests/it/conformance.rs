@@ -78,7 +78,7 @@ pub(crate) async fn suite(backup: &BackupStore, swaps: bool) {
     what_is_deleted_is_gone_and_may_come_again(backup).await;
     two_at_once(backup).await;
     segments_are_created_once(backup).await;
-    backup.delete_old_checkpoints().await.unwrap();
+    backup.delete_old_catalogs().await.unwrap();
     assert!(backup.is_conditional().await.unwrap());
     backup.check_deletion().await.unwrap();
     registers_are_swapped(backup, swaps).await;

@@ -10,5 +10,5 @@
 mod clouds;
 mod conformance;
 mod encrypted;
-mod marks;
+mod marker;
 mod wrong;

@@ -10,7 +10,7 @@ use kinfolio_core::error::Result;
 use kinfolio_node::Excerpt;
 
 pub(super) async fn raise_format(store: &BackupStore) -> Result<()> {
-    let copies = store.first_copies(LedgerFile::Segment(None, 0)).await;
+    let copies = store.read_primaries(LedgerFile::Segment(None, 0)).await;
     for copy in copies.map_err(store_error)? {
         // A copy that is damaged or of a later version is left to those who read it.
         let Some(Ok(excerpt)) = copy.bytes.clone().map(Excerpt::decode) else {

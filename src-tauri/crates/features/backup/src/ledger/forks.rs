@@ -5,7 +5,7 @@
 //! 100, and stopping would leave the new photos without a backup. So both stay: the new blocks get a branch of their
 //! own, and `joining` adopts the edits in the old blocks.
 
-use kinfolio_backup_branches::segments::{intact_copies, last_where};
+use kinfolio_backup_branches::segments::{intact_excerpts, last_where};
 use kinfolio_backup_branches::{BranchRange, Fork, record_forks};
 use kinfolio_backup_store::BackupStore;
 use kinfolio_catalog::LibraryEdit;
@@ -36,7 +36,7 @@ pub(super) async fn detect(
     let mut theirs = Vec::new();
     for number in [number, number + 1] {
         theirs.extend(
-            intact_copies(store, range, number, false)
+            intact_excerpts(store, range, number, false)
                 .await?
                 .into_iter()
                 .flatten(),

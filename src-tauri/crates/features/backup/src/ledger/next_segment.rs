@@ -94,7 +94,7 @@ async fn put_back_from_spare(
 ) -> Result<Option<Excerpt>> {
     let folder = range.folder();
     let file = LedgerFile::Segment(folder.as_deref(), number);
-    let Some(spare) = store.spare_copy(file).await.map_err(store_error)? else {
+    let Some(spare) = store.read_spare(file).await.map_err(store_error)? else {
         return Ok(None);
     };
     if !exists(store, range, number).await? {

@@ -122,7 +122,7 @@ async fn a_lost_segment_whose_spare_cannot_be_read_is_neither_replaced_nor_taken
     let created = create(&backup, &store, &BranchRange::FIRST, &mut at_start()).await;
     assert!(created.is_err() && !file.exists());
     let intact =
-        kinfolio_backup_branches::segments::intact_copies(&store, &BranchRange::FIRST, 0, true)
+        kinfolio_backup_branches::segments::intact_excerpts(&store, &BranchRange::FIRST, 0, true)
             .await;
     assert_eq!(intact.unwrap().map(|copies| copies.len()), Some(0));
     backup.close().await;

@@ -10,11 +10,11 @@
 //! segment from its own chain, the hiding would be gone, and a restore would show the photo.
 
 use bytes::Bytes;
-use kinfolio_backup_branches::segments::{decode, intact_copies, next_existing};
+use kinfolio_backup_branches::segments::{decode, intact_excerpts, next_existing};
 use kinfolio_backup_branches::{
     BranchRange, Entries, Entry, Fork, encode_entry, is_intact_entry, store_error,
 };
-use kinfolio_backup_store::{BackupStore, LedgerFile, StoredCopy};
+use kinfolio_backup_store::{BackupStore, LedgerFile, StoredLedgerFile};
 use kinfolio_core::error::Result;
 use kinfolio_node::{Excerpt, Height};
 
@@ -27,19 +27,19 @@ use crate::segment_position::{own_ranges, saved_progress};
 const SAVE_EVERY: u64 = 100;
 
 /// The stored copies of one file.
-struct Copies<'a> {
+struct StoredFiles<'a> {
     file: LedgerFile<'a>,
     /// The regular copies. Only a store without conditional writes can have several.
-    first: Vec<StoredCopy>,
-    spare: Option<StoredCopy>,
+    first: Vec<StoredLedgerFile>,
+    spare: Option<StoredLedgerFile>,
 }
 
-impl<'a> Copies<'a> {
+impl<'a> StoredFiles<'a> {
     async fn read(store: &BackupStore, file: LedgerFile<'a>) -> Result<Self> {
         Ok(Self {
             file,
-            first: store.first_copies(file).await.map_err(store_error)?,
-            spare: store.spare_copy(file).await.map_err(store_error)?,
+            first: store.read_primaries(file).await.map_err(store_error)?,
+            spare: store.read_spare(file).await.map_err(store_error)?,
         })
     }
 
@@ -103,7 +103,7 @@ pub(super) async fn entries(store: &BackupStore, rehearsed: &mut Rehearsed) -> R
     entries.read_new(store, true).await?;
     for file in entries.files() {
         let is_intact = |bytes: &Bytes| is_intact_entry(file, bytes);
-        let copies = Copies::read(store, file).await?;
+        let copies = StoredFiles::read(store, file).await?;
         let good = copies.contents().find(|bytes| is_intact(bytes)).cloned();
         if good.is_none() {
             copies.ensure_read()?;
@@ -173,7 +173,7 @@ impl Stored {
                 continue;
             };
             // The segment is read, because asking whether it exists fails on a file that the disk cannot read.
-            if intact_copies(store, &range, saved.last_segment, false)
+            if intact_excerpts(store, &range, saved.last_segment, false)
                 .await?
                 .is_some()
             {
@@ -218,7 +218,8 @@ async fn repair_range(
                 return Ok(None);
             }
         }
-        let copies = Copies::read(store, LedgerFile::Segment(folder.as_deref(), number)).await?;
+        let copies =
+            StoredFiles::read(store, LedgerFile::Segment(folder.as_deref(), number)).await?;
         let mut intact = Vec::new();
         let mut is_ahead = false;
         let mut is_own = false;
@@ -305,7 +306,7 @@ async fn rebuild_segment(
     while end.is_none()
         && let Some(found) = next_existing(store, range, later).await?
     {
-        let excerpts = intact_copies(store, range, found, true)
+        let excerpts = intact_excerpts(store, range, found, true)
             .await?
             .unwrap_or_default();
         (later, end) = (found, excerpts.iter().map(first_height).min());

@@ -16,7 +16,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use kinfolio_backup_branches::joining::news::continued_elsewhere;
-use kinfolio_backup_branches::segments::intact_copies;
+use kinfolio_backup_branches::segments::intact_excerpts;
 use kinfolio_backup_branches::{BranchRange, Entry, EntryKind, create_entry, epoch_entries_at};
 use kinfolio_backup_store::{BackupStore, LedgerFile};
 use kinfolio_core::error::{LibraryError, Result, node_error};
@@ -115,7 +115,7 @@ async fn written_since(
         to: None,
     };
     let last = match last_segment(store, &range, None).await? {
-        Some(last) => intact_copies(store, &range, last, false)
+        Some(last) => intact_excerpts(store, &range, last, false)
             .await?
             .unwrap_or_default()
             .pop(),

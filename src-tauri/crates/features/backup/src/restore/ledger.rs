@@ -8,7 +8,7 @@ use std::path::Path;
 
 use futures_util::{StreamExt, stream};
 use kinfolio_backup_branches::joining::Gap;
-use kinfolio_backup_branches::segments::{self, SegmentError, intact_copies, next_existing};
+use kinfolio_backup_branches::segments::{self, SegmentError, intact_excerpts, next_existing};
 use kinfolio_backup_branches::{BranchRange, as_store_error, store_error};
 use kinfolio_backup_store::BackupStore;
 use kinfolio_core::error::{LibraryError, Result, node_error};
@@ -124,7 +124,7 @@ async fn restore_range(
     arrivals: &watch::Sender<()>,
 ) -> Result<(Restoring, End)> {
     let segments = stream::iter(0..).map(|number| async move {
-        let read = intact_copies(store, range, number, true).await;
+        let read = intact_excerpts(store, range, number, true).await;
         (number, read)
     });
     let mut segments = Box::pin(segments.buffered(READ_AHEAD));

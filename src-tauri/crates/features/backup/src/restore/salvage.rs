@@ -15,7 +15,7 @@ use kinfolio_catalog::{Catalog, FileHash, HistoryEvent, ImportId, LibraryEdit, P
 use kinfolio_core::error::{LibraryError, Result};
 use kinfolio_core::outsiders::Guard;
 use kinfolio_core::writing::purge_conflict::{taken_out_of_trash, without_details};
-use kinfolio_core::writing::{held, submit};
+use kinfolio_core::writing::{submit, waiting};
 use kinfolio_environment::random;
 use kinfolio_environment::threads::block_in_place;
 use kinfolio_messages::Message;
@@ -278,7 +278,7 @@ fn waiting_messages(view: &View, others: &OtherBranches) -> Result<Vec<Message>>
     let removed = others.findings.waiting.values();
     let removed = removed.filter(|work| work.reason == WaitReason::Removed);
     let removed = removed.map(|work| about_device(messages::LEFT_BY_REMOVED, &work.name));
-    let held = held::list(view)?
+    let held = waiting::list(view)?
         .into_iter()
         .filter(|held| held.change.is_adopted);
     let held = held.map(|held| {

@@ -14,18 +14,18 @@ use kinfolio_catalog::Role;
 use kinfolio_core::error::{IoContext, LibraryError, Result};
 
 use super::{Destination, Export};
-use crate::copy::{Content, PhotoCopy};
 use crate::details::{Details, is_foreign_sidecar, with_ending};
 use crate::disk::{expect_disk, set_time, write_error};
 use crate::error::ExportError;
 use crate::existing::{Existing, embedded_kind};
+use crate::exported_file::{Content, ExportedFile};
 use crate::temporary_file::TemporaryFile;
 
 impl Export<'_> {
     /// Writes a copy to each of its destinations: one, or one for each album.
     pub(super) async fn write(
         &mut self,
-        copy: &PhotoCopy,
+        copy: &ExportedFile,
         destinations: &[&Destination],
     ) -> Result<()> {
         let details = self.details(copy).await?;
@@ -93,7 +93,7 @@ impl Export<'_> {
     }
 
     /// The details to write into a copy or beside it. Returns `None` if there are none to write.
-    async fn details(&self, copy: &PhotoCopy) -> Result<Option<Details>> {
+    async fn details(&self, copy: &ExportedFile) -> Result<Option<Details>> {
         let photo = &copy.photo;
         let request = &self.request;
         // Sidecars and notes of other programs get no sidecar themselves.
@@ -139,7 +139,7 @@ impl Export<'_> {
     /// fails, the original need not be downloaded.
     async fn write_file(
         &mut self,
-        copy: &PhotoCopy,
+        copy: &ExportedFile,
         embedded: Option<Bytes>,
         destination: &Destination,
     ) -> Result<()> {
@@ -179,7 +179,7 @@ impl Export<'_> {
     /// written beside the new one with the ending `.damaged`.
     async fn write_sidecar(
         &mut self,
-        copy: &PhotoCopy,
+        copy: &ExportedFile,
         mut details: Details,
         path: &Path,
     ) -> Result<()> {

@@ -29,7 +29,7 @@ use crate::details::{Details, sidecar_path};
 use crate::disk::{set_time, write_error};
 use crate::names::Names;
 use crate::temporary_file::TemporaryFile;
-use crate::{ExportError, ExportId, Exporter, Purpose, Template, copy, messages};
+use crate::{ExportError, ExportId, Exporter, Purpose, Template, exported_file, messages};
 
 /// The most photos that one step updates.
 const PHOTOS_PER_STEP: usize = 32;
@@ -184,7 +184,7 @@ impl Tree {
         let id = photo.id;
         let is_notes = Role::of(&photo.name, photo.metadata.kind) == Role::Notes;
         let sidecar = Details::read(exporter, &photo).await?.sidecar().text;
-        let copy = copy::make(exporter, photo, Purpose::Originals).await?;
+        let copy = exported_file::make(exporter, photo, Purpose::Originals).await?;
         for path in &paths {
             if let Some((mut file, full_path)) = self.start_file(exporter, id, path, id).await? {
                 let mut pieces = copy.pieces(exporter).await?;
@@ -256,7 +256,7 @@ impl Tree {
     ) -> Result<()> {
         let own = self.own.clone();
         let root = self.root.clone();
-        let in_place = exporter.stores().in_place.clone();
+        let in_place = exporter.stores().folders.clone();
         let follow = move || {
             let mut own = own.lock();
             for (old, content) in own.of(&photo) {
@@ -324,7 +324,7 @@ impl Tree {
                 .of(&photo)
                 .into_iter()
                 .filter(|(path, content)| is_outdated(path, *content))
-                .filter(|(path, _)| with_hidden.stores().in_place.at(&root.join(path)).is_none())
+                .filter(|(path, _)| with_hidden.stores().folders.at(&root.join(path)).is_none())
             {
                 // A file whose hash is not the photo's id is a sidecar, which can always go.
                 if content != photo || may_delete_original(&with_hidden, &view, photo, &path)? {

@@ -4,6 +4,7 @@
 use std::path::Path;
 
 use kinfolio_metadata::{Drawing, FileHash, Picture};
+use kinfolio_stores::FileState;
 
 use super::outcome::Prepared;
 
@@ -35,6 +36,17 @@ pub trait Duplicates: Send + Sync {
     /// that was at its path.
     fn refusal(&self, _file: &Prepared) -> Option<Refusal> {
         None
+    }
+
+    /// The original that the file at the canonical path `real` is, if an earlier import has read it in this `state` and
+    /// it need not be read again. `in_place` says that this import leaves it there.
+    fn unchanged(&self, _real: &Path, _state: FileState, _in_place: bool) -> Option<FileHash> {
+        None
+    }
+
+    /// Whether a file of this original without sidecars, in this folder, would change nothing about its photo.
+    fn adds_nothing(&self, _id: &FileHash, _folder: &str) -> bool {
+        false
     }
 
     /// Whether this file stays in place although the import copies other files. The pipeline first asks without an id

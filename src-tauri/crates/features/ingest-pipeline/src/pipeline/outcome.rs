@@ -11,8 +11,8 @@ use kinfolio_messages::Message;
 use kinfolio_metadata::{FileHash, FileValues, Metadata, TakenSource};
 use kinfolio_stores::original_store::{FileInPlace, FileState};
 
-/// The result for a file, or a report of progress. Each file gets exactly one `Read`, `Rejected` or `LeftOut`, unless
-/// the import is cancelled or fails.
+/// The result for a file, or a report of progress. Each file gets exactly one `Read`, `Rejected` or `LeftOut`, or
+/// counts in one `Unchanged`, unless the import is cancelled or fails.
 #[derive(Debug, Clone)]
 pub enum Outcome {
     /// The file was read, and is ready to be recorded.
@@ -30,6 +30,13 @@ pub enum Outcome {
         path: String,
         /// The reason.
         reason: Message,
+    },
+    /// Files that an earlier import has read as they are now, and that add nothing to their photos.
+    Unchanged {
+        /// Their directory, with unprintable characters escaped.
+        directory: String,
+        /// Their number.
+        count: u64,
     },
     /// Details for a photo of an earlier import, from a Takeout's JSON. This does not count as a file, because the JSON
     /// also gets a result of its own.
@@ -85,6 +92,10 @@ pub struct SourceFile {
     pub name: String,
     /// When it was last changed.
     pub modified: Option<SystemTime>,
+    /// Its state before it was read, so that a later change is noticed.
+    pub state: FileState,
+    /// False if its hash is known from an earlier import, so that neither it nor the library's copy was read.
+    pub was_read: bool,
     /// Its XMP sidecars. It can have two: `IMG_1.JPG.xmp` and `IMG_1.xmp`.
     pub sidecars: Vec<SourceSidecar>,
     /// The values of the file combined with all its sidecars. `None` if it has no sidecar that can be read.

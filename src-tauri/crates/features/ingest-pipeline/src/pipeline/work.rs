@@ -8,6 +8,7 @@
 //! a power failure can still lose. Syncing is slow, so the publisher does it for groups of files.
 
 mod file;
+mod unchanged;
 
 use std::collections::HashSet;
 use std::path::{Path, PathBuf};
@@ -31,6 +32,7 @@ use super::archives::{self, Unpacked};
 use super::walk::Found;
 use super::{Candidate, ImportError, Outcome, Pipeline, Progress, Summary};
 use file::FileToImport;
+use unchanged::Directory;
 
 /// The most files that are found but not processed yet. They take about 10 MB, or three times as much if each photo has
 /// sidecars.
@@ -51,6 +53,8 @@ type Finished = (Staged, Candidate);
 struct Job<'a> {
     pipeline: &'a Pipeline,
     sink: mpsc::Sender<Outcome>,
+    /// The files and folders that the user has named.
+    given: HashSet<PathBuf>,
     /// Set when the user cancels the import, or when it fails.
     stop: Cancel,
     /// The first error that has stopped the import.
@@ -75,6 +79,7 @@ pub(super) fn run(
     let job = Job {
         pipeline,
         sink,
+        given: paths.iter().cloned().collect(),
         stop: cancel.child(),
         first_error: Mutex::default(),
         intact_originals: Mutex::default(),
@@ -170,9 +175,10 @@ impl Job<'_> {
     /// scanner never blocks.
     fn work(&self, queue: &Mutex<Receiver<Queued>>, publisher: &SyncSender<Finished>) {
         kinfolio_common::platform::lower_thread_priority();
+        let mut directory = Directory::default();
         loop {
             let Ok((found, unpacked)) = queue.lock().recv() else {
-                return;
+                return self.report_unchanged(&mut directory);
             };
             let display_path = |path: &Path| {
                 unpacked
@@ -204,7 +210,9 @@ impl Job<'_> {
                     let file =
                         FileToImport::new(&path, display_path(&path), folder, &describing_files);
                     let in_place = self.pipeline.in_place && unpacked.is_none();
-                    if let Err(error) = self.import_file(&file, in_place, publisher) {
+                    if !self.pass_over_unchanged(&file, in_place, &mut directory)
+                        && let Err(error) = self.import_file(&file, in_place, publisher)
+                    {
                         self.fail(error);
                     }
                 }

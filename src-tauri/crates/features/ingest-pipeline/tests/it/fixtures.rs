@@ -129,7 +129,7 @@ impl House {
                     import.rejected.push((path, reason.to_string()));
                 }
                 Outcome::LeftOut { .. } => import.left_out += 1,
-                Outcome::Described(_) => {}
+                Outcome::Described(_) | Outcome::Unchanged { .. } => {}
                 Outcome::Progress(_) => import.progress += 1,
             }
         }

@@ -146,7 +146,7 @@ impl Admission {
         source: Option<&SourceFile>,
     ) -> Result<Inheritance> {
         let photo = &earlier.photo;
-        let was_in_place = self.ingest.stores().in_place.contains(&photo.id);
+        let was_in_place = self.ingest.stores().folders.contains(&photo.id);
         if earlier.relation == Relation::Other && !was_in_place {
             return Ok(Inheritance::Nothing);
         }

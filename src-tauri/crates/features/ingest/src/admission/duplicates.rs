@@ -15,11 +15,12 @@ use std::sync::OnceLock;
 use crate::replacement::Relation;
 use kinfolio_catalog::{Drawing, FileHash, Kind, Metadata, PhotoFile, Picture, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::stores::in_place::key_of;
+use kinfolio_folders::key_of;
 use kinfolio_ingest_pipeline::{Duplicates, KnownFile, Prepared, Presence, Refusal};
+use kinfolio_stores::FileState;
 use parking_lot::Mutex;
 
-use super::{Admission, Verdict};
+use super::{Admission, Verdict, unchanged};
 use crate::Ingest;
 use crate::delivered::is_import_undone;
 use crate::filling_gaps::change_of;
@@ -106,8 +107,18 @@ impl Duplicates for DuplicateFinder {
         })
     }
 
+    // After an error the file is read, and admitted in the usual way.
+    fn unchanged(&self, real: &Path, state: FileState, in_place: bool) -> Option<FileHash> {
+        unchanged::original_at(&self.ingest, real, state, in_place).ok()?
+    }
+
+    fn adds_nothing(&self, id: &FileHash, folder: &str) -> bool {
+        let view = self.ingest.projection().view();
+        unchanged::adds_nothing(&self.ingest, &view, id, folder).unwrap_or(false)
+    }
+
     fn stays_in_place(&self, path: &Path, id: Option<&FileHash>) -> bool {
-        let in_place = &self.ingest.stores().in_place;
+        let in_place = &self.ingest.stores().folders;
         // Nobody has asked background work to copy files that are in place, so they and their new versions stay there.
         self.is_automatic
             && in_place.listed_folder(path).is_some()
@@ -149,12 +160,11 @@ impl DuplicateFinder {
         let picture = picture.filter(|_| has_other_picture);
         // If a program writes stars into a damaged file, the file gets another length and looks like an edit. The hash
         // of its picture data still gives it away.
-        let is_damage = earlier.relation == Relation::Damage
-            || picture.is_some_and(|hash| {
-                damaged_files::read(ingest, |list| list.pictures.contains(&hash))
-            });
+        let is_known_damage = |hash| damaged_files::is_damaged_picture(ingest, &hash);
+        let is_damage =
+            earlier.relation == Relation::Damage || picture.map_or(Ok(false), is_known_damage)?;
         if is_damage {
-            damaged_files::note(ingest, path, id, picture);
+            damaged_files::note(ingest, path, id, picture)?;
         }
         Ok(is_damage)
     }
@@ -348,7 +358,7 @@ impl Admission {
         if duplicate.is_further_source {
             self.details.delivered.push(id);
         }
-        let was_in_place = self.ingest.stores().in_place.contains(&id);
+        let was_in_place = self.ingest.stores().folders.contains(&id);
         if (duplicate.returned || repaired || was_in_place)
             && self.ingest.stores().originals.holds(&id)
         {

@@ -18,13 +18,14 @@ use kinfolio_core::error::Result;
 use kinfolio_core::reading::earlier_values::Past;
 use kinfolio_core::reading::labels::may_be_shared;
 use kinfolio_core::writing::submit::edit_context;
+use kinfolio_folders::Imported;
 use kinfolio_formats::Described;
 use kinfolio_formats::xmp::packed;
 use kinfolio_ingest_pipeline::SourceFile;
 use tokio::time::Instant;
 
 use super::Admission;
-use crate::sources::{Source, values_fingerprint};
+use crate::sidecars::values_fingerprint;
 use crate::versions::{self, EarlierFile, NewFile};
 use crate::{Ingest, contents};
 
@@ -68,7 +69,9 @@ impl Admission {
         }
         // The change is recorded already if the path last had the same file with the same values.
         let fingerprint = values.as_ref().map_or(0, values_fingerprint);
-        let is_recorded = last.is_some_and(|last| last.id == id && last.values == fingerprint);
+        let is_recorded = last
+            .as_ref()
+            .is_some_and(|last| last.id == id && last.values == fingerprint);
         if !is_recorded {
             let here = self.ingest.clone();
             let location = (source.clone(), folder.to_owned());
@@ -159,7 +162,7 @@ fn find_change(
     id: FileHash,
     (source, folder): &(SourceFile, String),
     id_at_path: Option<FileHash>,
-    last: Option<Source>,
+    last: Option<Imported>,
 ) -> Result<Option<KnownFileChange>> {
     let (Some(mut file), Some(replaced)) =
         (view.photo(&id)?, view.photo(&id_at_path.unwrap_or(id))?)

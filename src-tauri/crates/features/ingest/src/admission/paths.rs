@@ -1,22 +1,26 @@
 //! Collects what an admission learns about paths on this device, so that later changes of the files can be followed.
 //!
-//! Paths mean nothing on other devices, so they go into this device's own lists and not into the ledger. `writing.rs`
-//! decides when each list is saved.
+//! Paths mean nothing on other devices, so they go into the table of the crate `folders` and not into the ledger.
+//! `writing.rs` decides when each part is saved.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use bytes::Bytes;
 use kinfolio_catalog::{FileHash, LibraryEdit, version};
+use kinfolio_common::platform;
 use kinfolio_core::error::Result;
-use kinfolio_core::stores::in_place::{Move, PathKey, key_of};
+use kinfolio_environment::now_ms;
+use kinfolio_folders::{
+    CheckedCopy, Imported, Move, PathKey, Reading, SidecarValues, key_of, sidecar_fingerprint,
+};
 use kinfolio_ingest_pipeline::SourceFile;
 use kinfolio_stores::FileInPlace;
 
-use crate::sidecars::SidecarValues;
-use crate::sources::{Source, sidecar_fingerprint, values_fingerprint};
-use crate::{Ingest, damaged_files, sidecars, versions};
+use super::unchanged::copy_state;
+use crate::sidecars::values_fingerprint;
+use crate::{Ingest, sidecars, versions};
 
-/// The entries for this device's lists of paths that are not saved yet.
+/// The changes of the table that are not saved yet.
 #[derive(Default)]
 pub(super) struct UnsavedPaths {
     /// Files that stay in place and become this device's originals. The ledger has to be told about them.
@@ -26,9 +30,7 @@ pub(super) struct UnsavedPaths {
     /// The moves of versions in place whose earlier files were at other paths.
     moved: Vec<Move>,
     /// Which original is at each imported path.
-    sources: Vec<(PathBuf, Source)>,
-    /// The values in each sidecar, for the files that have two sidecars.
-    sidecars: Vec<(PathKey, SidecarValues)>,
+    sources: Vec<Reading>,
 }
 
 impl UnsavedPaths {
@@ -44,7 +46,7 @@ impl UnsavedPaths {
 
     /// Whether [`UnsavedPaths::save_sources`] has anything to save.
     pub(super) fn has_sources(&self) -> bool {
-        !self.sources.is_empty() || !self.sidecars.is_empty()
+        !self.sources.is_empty()
     }
 
     /// Queues a file in place that becomes this device's original.
@@ -74,7 +76,7 @@ impl UnsavedPaths {
         id: FileHash,
         path: &Path,
     ) {
-        let files = ingest.stores().in_place.files_of(earlier);
+        let files = ingest.stores().folders.files_of(earlier);
         // The earlier file was overwritten at its own path, so nothing has moved.
         if files.iter().any(|file| file.path == path) {
             return;
@@ -87,53 +89,31 @@ impl UnsavedPaths {
     /// Queues the entry that the original `id` is at the path of `file`. Returns the key of that path, and the entry
     /// that was saved for it before.
     ///
-    /// The path also leaves the list of damaged files. If the file has two sidecars, their merged values replace
-    /// `file.values`.
+    /// If the file has two sidecars, their merged values replace `file.values`.
     pub(super) fn queue_source(
         &mut self,
         ingest: &Ingest,
         id: FileHash,
         file: &mut SourceFile,
-    ) -> Result<(PathKey, Option<Source>)> {
+    ) -> Result<(PathKey, Option<Imported>)> {
         let key = key_of(&file.path);
-        let last = ingest.state.sources.at(ingest.layout(), &key)?;
-        damaged_files::forget(ingest, &file.path);
+        let last = ingest.stores().folders.imported_at(&key)?;
+        let mut now = last.clone().unwrap_or_else(|| Imported::of(id));
         if file.values.is_some() {
-            self.merge_sidecars(ingest, id, key, file)?;
+            merge_sidecars(ingest, id, key, file, &mut now.two_sidecars)?;
         }
         let values = file.values.clone().map(version::checked);
-        let now = Source {
-            id,
-            sidecar: sidecar_fingerprint(file.sidecars.iter().map(|sidecar| sidecar.state)),
-            values: values.as_ref().map_or(0, values_fingerprint),
-        };
-        if last != Some(now) {
-            self.sources.push((file.path.clone(), now));
-        }
+        now.id = id;
+        now.values = values.as_ref().map_or(0, values_fingerprint);
+        now.checked_copy.take_if(|_| file.was_read);
+        self.sources.push(Reading {
+            path: file.path.clone(),
+            key,
+            state: file.state,
+            sidecars: sidecar_fingerprint(file.sidecars.iter().map(|sidecar| sidecar.state)),
+            imported: now,
+        });
         Ok((key, last))
-    }
-
-    /// For a file that has or had two sidecars: sets `file.values` to the photo's recorded values plus what has changed
-    /// in each sidecar, and queues the sidecars' current values for the next comparison.
-    fn merge_sidecars(
-        &mut self,
-        ingest: &Ingest,
-        id: FileHash,
-        key: PathKey,
-        file: &mut SourceFile,
-    ) -> Result<()> {
-        let before = ingest.state.sidecars.at(ingest.layout(), &key)?;
-        if before.is_empty() && file.sidecars.len() < 2 {
-            return Ok(());
-        }
-        let earlier = versions::at_path(ingest, &key)?.first().copied();
-        let photo = ingest.projection().view().photo(&earlier.unwrap_or(id))?;
-        if let Some(known) = photo.and_then(|photo| photo.metadata.contents) {
-            file.values = Some(sidecars::merged(known.values, file, &before));
-        }
-        let now = sidecars::updated(before.clone(), file);
-        self.sidecars.extend((now != before).then_some((key, now)));
-        Ok(())
     }
 
     /// Saves where the files in place are, and returns the edits that tell the ledger about them.
@@ -144,7 +124,7 @@ impl UnsavedPaths {
         if !self.duplicates_in_place.is_empty() {
             let files = std::mem::take(&mut self.duplicates_in_place);
             let here = ingest.clone();
-            let save = move || here.stores().in_place.add(files);
+            let save = move || Ok(here.stores().folders.add(files)?);
             ingest.tasks().blocking(save).await?;
         }
         if self.in_place.is_empty() {
@@ -155,8 +135,8 @@ impl UnsavedPaths {
         let moved = std::mem::take(&mut self.moved);
         let ids = Vec::from_iter(files.iter().map(|(id, _)| *id));
         let save = move || {
-            here.stores().in_place.add(files)?;
-            here.stores().in_place.add_moves(moved)
+            here.stores().folders.add(files)?;
+            Ok(here.stores().folders.add_moves(moved)?)
         };
         ingest.tasks().blocking(save).await?;
         Ok(LibraryEdit::left_in_place(&ids).into())
@@ -165,12 +145,44 @@ impl UnsavedPaths {
     /// Saves what is at the imported paths and in their sidecars. The caller must have sent the batch before.
     pub(super) async fn save_sources(&mut self, ingest: &Ingest) -> Result<()> {
         let here = ingest.clone();
-        let sources = std::mem::take(&mut self.sources);
-        let sidecars = std::mem::take(&mut self.sidecars);
+        let mut sources = std::mem::take(&mut self.sources);
         let save = move || {
-            here.state.sidecars.note(here.layout(), sidecars)?;
-            here.state.sources.note(here.layout(), &sources)
+            for Reading { imported, .. } in &mut sources {
+                imported.checked_copy = imported
+                    .checked_copy
+                    .or_else(|| checked_copy(&here, &imported.id));
+            }
+            Ok(here.stores().folders.note_imports(sources)?)
         };
         ingest.tasks().blocking(save).await
     }
+}
+
+/// The library's copy of an original, which the import has just written or compared with the file. It is noted only
+/// where `unchanged.rs` can rely on it. It blocks.
+fn checked_copy(ingest: &Ingest, id: &FileHash) -> Option<CheckedCopy> {
+    let state = platform::records_each_write().then(|| copy_state(ingest, id))??;
+    let at_ms = now_ms();
+    Some(CheckedCopy { state, at_ms })
+}
+
+/// For a file that has or had two sidecars: sets `file.values` to the photo's recorded values plus what has changed in
+/// each sidecar since it said what is `recorded`, and brings that up to date.
+fn merge_sidecars(
+    ingest: &Ingest,
+    id: FileHash,
+    key: PathKey,
+    file: &mut SourceFile,
+    recorded: &mut SidecarValues,
+) -> Result<()> {
+    if recorded.is_empty() && file.sidecars.len() < 2 {
+        return Ok(());
+    }
+    let earlier = versions::at_path(ingest, &key)?.first().copied();
+    let photo = ingest.projection().view().photo(&earlier.unwrap_or(id))?;
+    if let Some(known) = photo.and_then(|photo| photo.metadata.contents) {
+        file.values = Some(sidecars::merged(known.values, file, recorded));
+    }
+    *recorded = sidecars::updated(std::mem::take(recorded), file);
+    Ok(())
 }

@@ -70,7 +70,7 @@ impl Policy {
         if !self.is_automatic() {
             return None;
         }
-        ingest.stores().in_place.listed_folder(&file.path)
+        ingest.stores().folders.listed_folder(&file.path)
     }
 
     /// Returns the details of a new file that may go into its record. `must_hide` hides the photo for every origin.

@@ -83,7 +83,9 @@ impl Admission {
             if let Some(note) = note.take_if(|_| !self.batch.ids().is_empty()) {
                 self.batch.attach(note, Instant::now());
             }
-            crate::damaged_files::save(&self.ingest).await;
+            if self.policy.origin.sees_hidden() {
+                crate::damaged_files::save(&self.ingest).await;
+            }
             self.write_sources().await?;
             self.write_merged().await?;
             let added = self.written.added.clone();
@@ -130,7 +132,7 @@ impl Admission {
         sent.map(|()| self.written.added.extend(ids))
     }
 
-    /// Sends the batch, and then saves which original is at each imported path (`sources.rs`).
+    /// Sends the batch, and then saves which original is at each imported path.
     async fn write_sources(&mut self) -> Result<()> {
         if !self.paths.has_sources() {
             return Ok(());

@@ -189,7 +189,9 @@ impl Import<'_> {
             .downloading(self.plan.download)
             .deferring(drawing::may_defer(self.ingest))
             .unpacking(self.plan.unpack)
-            .leaving_in_place(self.plan.in_place);
+            .leaving_in_place(self.plan.in_place)
+            // A resumed import counts the photos that it has added before, and albums apply to duplicates too.
+            .only_counting_unchanged(!self.resumed && self.plan.albums.is_empty());
         let mut paths = self.plan.paths.clone();
         let cancel = self.cancel.child();
         self.unread = self
@@ -267,6 +269,10 @@ impl Import<'_> {
                     job.left_out
                         .push(&self.ingest.layout().scratch(), (path, reason));
                 });
+            }
+            Outcome::Unchanged { directory, count } => {
+                self.note_read(&directory);
+                self.change(|job| job.duplicate += count);
             }
             // A JSON file describes an earlier photo. This is not counted, because the JSON file has its own outcome.
             Outcome::Described(file) => {

@@ -4,20 +4,20 @@
 //! so Kinfolio asks where it is. Until the answer nothing is downloaded, and nobody is offered to trash its photos.
 //! Otherwise moving `Pictures` to a new disk would download the whole archive again, and offer to trash all of it.
 //!
-//! [`plan_folder`] decides, and [`decide_and_mark`] carries the plan out on this device's list. `deleted.rs` then tells
+//! [`plan_folder`] decides, and [`decide_and_note`] carries the plan out in the table. `deleted.rs` then tells
 //! the ledger. Everything here blocks.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::collections::{HashMap, HashSet};
 use std::path::Path;
 
 use kinfolio_catalog::{FileHash, FolderId, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::stores::in_place::{
-    Absence, Instead, ListedFile, Location, Mark, OtherFile, Question, Status,
+use kinfolio_folders::{
+    Absence, Decision, Instead, ListedFile, Location, OtherFile, Question, Status,
 };
 
 use super::successors;
-use crate::{Ingest, damaged_files, deleted_files};
+use crate::Ingest;
 
 /// What becomes of the absent files of one folder.
 #[derive(Default)]
@@ -27,7 +27,7 @@ struct Plan {
     /// Files that were deleted or overwritten.
     deleted: Vec<ListedFile>,
     /// The originals of those `deleted` files whose photos people are offered to trash.
-    offered: Vec<FileHash>,
+    offered: HashSet<FileHash>,
     /// Files whose originals have other files in place, so their photos only leave a folder.
     second_copies: Vec<ListedFile>,
     /// Files whose photos have other versions in place. The photos leave a folder, and the absent versions are
@@ -45,55 +45,37 @@ struct Loss {
     is_trashed: bool,
 }
 
-/// Decides about the absent files, and marks them in the list. A file from a folder that is still `changing` is not
-/// called deleted yet, because it may only be the first of many to go.
+/// Decides about the absent files of one folder, and notes that in the table. While the folder `is_emptying`, a file is
+/// not called deleted yet, because it may only be the first of many to go.
 ///
 /// Returns the originals whose overwritten files still have to be imported.
-pub(super) fn decide_and_mark(
+pub(crate) fn decide_and_note(
     ingest: &Ingest,
     view: &View,
-    absences: Vec<Absence>,
-    changing: &BTreeSet<FolderId>,
+    folder: FolderId,
+    mut absences: Vec<Absence>,
+    is_emptying: bool,
 ) -> Result<HashSet<FileHash>> {
-    let in_place = &ingest.stores().in_place;
+    let in_place = &ingest.stores().folders;
     let mut awaited = HashSet::new();
-    let mut by_folder = BTreeMap::<FolderId, Vec<Absence>>::new();
-    for absence in absences {
-        if successors::is_wanted(ingest, view, &absence)? {
+    for absence in &absences {
+        if successors::is_wanted(ingest, view, absence)? {
             awaited.insert(absence.file.id);
         }
-        // An import may have brought the file back, or found it elsewhere.
-        if absence.file.mark() != Mark::Deleted
-            && in_place.files_of(&absence.file.id).contains(&absence.file)
-        {
-            by_folder
-                .entry(absence.file.folder())
-                .or_default()
-                .push(absence);
-        }
     }
-    for (id, absences) in by_folder {
-        let Some(status) = in_place.folder(id) else {
-            continue;
-        };
-        let plan = plan_folder(
-            ingest,
-            view,
-            &status,
-            absences,
-            &awaited,
-            changing.contains(&id),
-        )?;
-        // The offer is saved before the marks. After a crash, a file that is marked as deleted would not be offered
-        // again.
-        deleted_files::note(ingest, &plan.offered)?;
-        in_place.mark(&plan.missing, Mark::Missing)?;
-        in_place.mark(&plan.deleted, Mark::Deleted)?;
-        in_place.note_left(&plan.other_versions)?;
-        in_place.forget_second_copies(&plan.second_copies)?;
-        in_place.forget(&plan.unneeded)?;
-    }
-    forget_overdue(ingest, view)?;
+    // An import may have brought the file back, or found it elsewhere.
+    absences.retain(|Absence { file, .. }| {
+        file.decision() != Decision::Deleted && in_place.files_of(&file.id).contains(file)
+    });
+    let Some(status) = in_place.folder(folder).filter(|_| !absences.is_empty()) else {
+        return Ok(awaited);
+    };
+    let plan = plan_folder(ingest, view, &status, absences, &awaited, is_emptying)?;
+    in_place.decide(&plan.missing, Decision::Missing)?;
+    in_place.note_deleted(&plan.deleted, &plan.offered)?;
+    in_place.note_left(&plan.other_versions)?;
+    in_place.forget_second_copies(&plan.second_copies)?;
+    in_place.forget(&plan.unneeded)?;
     Ok(awaited)
 }
 
@@ -105,21 +87,19 @@ fn plan_folder(
     status: &Status,
     absences: Vec<Absence>,
     awaited: &HashSet<FileHash>,
-    is_changing: bool,
+    is_emptying: bool,
 ) -> Result<Plan> {
-    let in_place = &ingest.stores().in_place;
+    let in_place = &ingest.stores().folders;
     let mut plan = Plan::default();
     let mut losses = Vec::new();
-    let damaged: HashSet<_> = damaged_files::read(ingest, |list| {
-        list.files.values().map(|file| file.original).collect()
-    });
+    let damaged = HashSet::<_>::from_iter(in_place.damaged().iter().map(|file| file.original));
     // Overwritten and damaged files are no sign that a directory has moved, so they are not counted for that.
     let lacking = absences.iter().filter(|absence| {
         !matches!(absence.instead, Instead::File(_)) && !damaged.contains(&absence.file.id)
     });
     let lacking = Vec::from_iter(lacking.map(|absence| absence.file.inside()));
     let gone = gone_directories(
-        &ingest.stores().in_place.files_in(status.folder.id),
+        &ingest.stores().folders.files_in(status.folder.id),
         &lacking,
     );
     for absence in absences {
@@ -150,10 +130,13 @@ fn plan_folder(
             (instead, _) if matches!(instead, Instead::File(_)) || damaged.contains(&id) => {
                 plan.deleted.push(absence.file);
             }
-            _ if has_other_version && !is_replaced && absence.file.mark() == Mark::Listed => {
+            _ if has_other_version
+                && !is_replaced
+                && absence.file.decision() == Decision::Listed =>
+            {
                 plan.other_versions.push(absence.file);
             }
-            // plan => Another version is shown for the photo and can stand in for this one, so nobody has to be asked.
+            // Another version is shown for the photo and can stand in for this one, so nobody has to be asked.
             _ if is_replaced => plan.deleted.push(absence.file),
             _ => losses.push(Loss {
                 absence,
@@ -176,12 +159,12 @@ fn plan_folder(
         let is_in_doubt =
             is_with_others || status.location == Location::NoFolder || absence.may_be_on_clone;
         // A person is being asked about this file already.
-        if absence.file.mark() == Mark::Missing && needs_answer {
+        if absence.file.decision() == Decision::Missing && needs_answer {
             continue;
         }
         if is_in_doubt && needs_answer {
             plan.missing.push(absence.file);
-        } else if is_changing {
+        } else if is_emptying {
             continue;
         } else if absence.other == OtherFile::Away {
             plan.second_copies.push(absence.file);
@@ -207,7 +190,7 @@ fn gone_directories<'a>(files: &[ListedFile], lacking: &[&'a Path]) -> HashSet<s
     }
     for file in files
         .iter()
-        .filter(|file| !lacking.is_empty() && file.mark() != Mark::Deleted)
+        .filter(|file| !lacking.is_empty() && file.decision() != Decision::Deleted)
     {
         for directory in file.inside().ancestors().skip(1) {
             if let Some((_, all)) = counts.get_mut(directory) {
@@ -238,9 +221,9 @@ fn is_held(ingest: &Ingest, view: &View, id: &FileHash) -> Result<bool> {
 
 /// Takes the files on overdue disks off the list, if their originals are in another folder or in the library anyway. So
 /// nobody is asked for a disk that was replaced by a larger one.
-fn forget_overdue(ingest: &Ingest, view: &View) -> Result<()> {
-    let in_place = &ingest.stores().in_place;
-    let folders = in_place.folders();
+pub(super) fn forget_overdue(ingest: &Ingest, view: &View) -> Result<()> {
+    let in_place = &ingest.stores().folders;
+    let folders = in_place.statuses();
     let counted = HashSet::<_>::from_iter(
         folders
             .iter()

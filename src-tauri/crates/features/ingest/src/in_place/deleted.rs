@@ -8,10 +8,10 @@
 
 use std::collections::HashSet;
 
-use kinfolio_catalog::{FileHash, LibraryEdit, View};
+use kinfolio_catalog::{FileHash, FolderId, LibraryEdit, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::stores::in_place::{ListedFile, Mark};
 use kinfolio_core::writing::submit::send;
+use kinfolio_folders::{Decision, ListedFile};
 
 use super::STEP;
 use crate::{Ingest, deleted_files, temporary_copies};
@@ -28,15 +28,22 @@ struct Findings {
     done: Vec<ListedFile>,
 }
 
-/// Carries out what [`decide_follow_up`] finds. `awaited` are the originals whose overwritten files still have to be
-/// imported.
-pub(super) async fn follow_up(ingest: &Ingest, awaited: HashSet<FileHash>) -> Result<()> {
-    if !ingest.may_record() {
+/// Carries out what [`decide_follow_up`] finds, for the files of one `folder` or of all. `awaited` are the originals
+/// whose overwritten files still have to be imported.
+pub(crate) async fn follow_up(
+    ingest: &Ingest,
+    folder: Option<FolderId>,
+    awaited: HashSet<FileHash>,
+) -> Result<()> {
+    let _alone = ingest.state.recording.lock().await;
+    let mut files = ingest.stores().folders.deleted();
+    files.retain(|file| folder.is_none_or(|folder| file.folder() == folder));
+    if files.is_empty() || !ingest.may_record() {
         return Ok(());
     }
     let here = ingest.clone();
     let Findings { gone, wanted, done } = ingest
-        .read(move |view| decide_follow_up(&here, view, &awaited))
+        .read(move |view| decide_follow_up(&here, view, files, &awaited))
         .await?;
     for originals in gone.chunks(STEP) {
         tracing::warn!(
@@ -53,22 +60,23 @@ pub(super) async fn follow_up(ingest: &Ingest, awaited: HashSet<FileHash>) -> Re
         ingest.copies().suspects.here(id);
     }
     // A file leaves the list only after the ledger has it as gone. Otherwise `repair_list` would put it back.
-    let in_place = ingest.stores().in_place.clone();
+    let in_place = ingest.stores().folders.clone();
     ingest
         .tasks()
-        .blocking(move || in_place.forget_deleted(&done))
+        .blocking(move || Ok(in_place.forget_deleted(&done)?))
         .await
 }
 
 /// Decides what to do about each file that is marked as deleted. It also moves a needed temporary copy into the
 /// library. It blocks.
-fn decide_follow_up(ingest: &Ingest, view: &View, awaited: &HashSet<FileHash>) -> Result<Findings> {
+fn decide_follow_up(
+    ingest: &Ingest,
+    view: &View,
+    files: Vec<ListedFile>,
+    awaited: &HashSet<FileHash>,
+) -> Result<Findings> {
     let stores = ingest.stores();
     let mut findings = Findings::default();
-    let files = stores.in_place.marked(Mark::Deleted);
-    if files.is_empty() {
-        return Ok(findings);
-    }
     // A file that people are asked about stays listed, so that the question goes away if the file comes back.
     let asked = HashSet::<_>::from_iter(deleted_files::unanswered(ingest, view)?);
     for file in files {
@@ -78,12 +86,13 @@ fn decide_follow_up(ingest: &Ingest, view: &View, awaited: &HashSet<FileHash>) -
             continue;
         };
         let has_other_file = stores
-            .in_place
+            .folders
             .files_of(&id)
             .iter()
-            .any(|other| other.mark() != Mark::Deleted);
+            .any(|other| other.decision() != Decision::Deleted);
         if has_other_file || stores.originals.holds(&id) {
-            let is_needed = awaited.contains(&id) || asked.contains(&id);
+            let is_to_be_asked = file.is_offered_for_trash() && copies.in_place && !has_other_file;
+            let is_needed = awaited.contains(&id) || asked.contains(&id) || is_to_be_asked;
             findings
                 .done
                 .extend(((has_other_file || copies.held) && !is_needed).then_some(file));

@@ -1,9 +1,7 @@
-//! A worker that checks where the folders in place are, and passes each change on to the watched folders and the
-//! ledger.
+//! A worker that checks where the folders in place are, and passes each change on to the scanners and the ledger.
 //!
-//! For example, a folder in place is *followed*, which means that its new photos are added automatically. When its disk
-//! returns under another drive letter, the folder has to be watched at the new path. This worker looks only at folders,
-//! so it can run far more often than the worker in `in_place.rs`, which looks at every file.
+//! For example, a folder in place is missing, and the other PCs have to show that. This worker looks only at folders,
+//! so it can run far more often than a scan, which looks at every file.
 
 use std::time::Duration;
 
@@ -31,17 +29,17 @@ impl Worker<Ingest> for LocatingFolders {
     const ERRORS: Errors<Ingest> = Errors::Log("cannot check the folders that were left in place");
 
     fn own_changes(ingest: &Ingest) -> Option<watch::Receiver<()>> {
-        Some(ingest.stores().in_place.folder_news())
+        Some(ingest.stores().folders.folder_news())
     }
 
     async fn round(&mut self, ingest: &Ingest) -> Result<Next> {
-        let in_place = ingest.stores().in_place.clone();
+        let in_place = ingest.stores().folders.clone();
         ingest
             .tasks()
-            .blocking(move || in_place.locate_all())
+            .blocking(move || Ok(in_place.locate_all()?))
             .await?;
         let now = Some((
-            ingest.stores().in_place.revision(),
+            ingest.stores().folders.revision(),
             ingest.projection().view().revision(),
             ingest.may_record(),
         ));
@@ -49,7 +47,7 @@ impl Worker<Ingest> for LocatingFolders {
             publish(ingest).await?;
             self.published = now;
         }
-        Ok(if ingest.stores().in_place.folders().is_empty() {
+        Ok(if ingest.stores().folders.statuses().is_empty() {
             Next::Change
         } else {
             Next::Within(PAUSE)
@@ -57,14 +55,14 @@ impl Worker<Ingest> for LocatingFolders {
     }
 }
 
-/// Brings the watched folders and the ledger up to date with the folders in place.
+/// Brings the scanners and the ledger up to date with the folders.
 pub(crate) async fn publish(ingest: &Ingest) -> Result<()> {
-    // An error of the ledger is returned only at the end, so that the folders are still watched at their new paths.
+    // An error of the ledger is returned only at the end, so that new folders are still scanned.
     let recorded = folder_records::update(ingest).await;
     let here = ingest.clone();
     ingest
         .tasks()
-        .blocking(move || watched::follow_folders(&here))
+        .blocking(move || watched::refresh(&here))
         .await?;
     recorded
 }

@@ -12,14 +12,15 @@ use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::{FileHash, FileMove, LibraryEdit, PhotoFile, View};
 use kinfolio_core::error::Result;
-use kinfolio_core::stores::in_place::{InPlace, ListedFile, Mark, Move, key_of};
 use kinfolio_core::writing::submit::{PHOTOS_PER_PAYLOAD, send};
+use kinfolio_folders::{Decision, Folders, Imported, ListedFile, Move, Reading, key_of};
 use kinfolio_formats::names::escaped;
 use kinfolio_ingest_pipeline::arriving;
+use kinfolio_stores::FileState;
 
 use super::successors::has_picture_of;
 use crate::filling_gaps::split_into_groups;
-use crate::sources::Source;
+use crate::import::{self, Request};
 use crate::{Ingest, folder_records};
 
 /// The most moves that are decided together.
@@ -52,18 +53,19 @@ enum FolderChange {
     Joins(String),
 }
 
-/// Records the moves that were noticed. Returns the paths at which new versions have to be imported: some programs
-/// keep the earlier file under another name when they save.
-pub(super) async fn record(ingest: &Ingest) -> Result<BTreeSet<PathBuf>> {
-    let mut displaced = BTreeSet::new();
-    if !ingest.may_record() {
-        return Ok(displaced);
+/// Records the moves that were noticed. Some programs keep the earlier file under another name when they save, so this
+/// also imports the new versions at the old paths.
+pub(crate) async fn record(ingest: &Ingest) -> Result<()> {
+    if ingest.stores().folders.moves().is_empty() || !ingest.may_record() {
+        return Ok(());
     }
+    let alone = ingest.state.recording.lock().await;
+    let mut displaced = BTreeSet::new();
     // Each pass handles only one move of each original, because the next move starts from the result of that one.
     let mut has_more = true;
     let mut have_files_moved = false;
     while std::mem::take(&mut has_more) {
-        for step in ingest.stores().in_place.moves().chunks(STEP) {
+        for step in ingest.stores().folders.moves().chunks(STEP) {
             let here = ingest.clone();
             let step = step.to_vec();
             let moves = ingest
@@ -73,25 +75,35 @@ pub(super) async fn record(ingest: &Ingest) -> Result<BTreeSet<PathBuf>> {
             has_more |= !moves.done.is_empty();
             have_files_moved |= !moves.changes.is_empty();
             write(ingest, moves.changes).await?;
-            let in_place = ingest.stores().in_place.clone();
+            let in_place = ingest.stores().folders.clone();
             ingest
                 .tasks()
-                .blocking(move || in_place.forget_moves(&moves.done))
+                .blocking(move || Ok(in_place.forget_moves(&moves.done)?))
                 .await?;
         }
     }
     if have_files_moved {
         folder_records::update_after_moves(ingest).await?;
     }
-    Ok(displaced)
+    drop(alone);
+    if !displaced.is_empty() {
+        let request = Request {
+            paths: displaced.into_iter().collect(),
+            in_place: true,
+            ..Request::default()
+        };
+        // If this fails, the moves are still listed, and it is tried again.
+        import::automatically(ingest, request).await;
+    }
+    Ok(())
 }
 
 /// Decides what each move changes for its photo. A move that cannot be decided yet is left out, and stays on the list.
 /// For a displaced file, this also saves which original was at the path, so that the import finds it. It blocks.
 fn plan_moves(ingest: &Ingest, view: &View, moves: Vec<Move>) -> Result<MovePlan> {
-    let in_place = &ingest.stores().in_place;
+    let in_place = &ingest.stores().folders;
     let mut all = MovePlan::default();
-    let mut sources = Vec::new();
+    let mut readings = Vec::new();
     for moved in moves {
         let (id, from) = (moved.id, &moved.from);
         if !in_place.contains(&id) {
@@ -111,16 +123,17 @@ fn plan_moves(ingest: &Ingest, view: &View, moves: Vec<Move>) -> Result<MovePlan
             }
             if is_kept_beside(from, to) {
                 let key = key_of(from);
-                let imported = ingest.state.sources.at(ingest.layout(), &key)?;
+                let imported = in_place.imported_at(&key)?;
                 let is_new = in_place.with_key(&key).is_none()
-                    && imported.is_none_or(|source| source.id == id);
+                    && imported.as_ref().is_none_or(|last| last.id == id);
                 if is_new && has_picture_of(&photo, from) {
-                    let source = Source {
-                        id,
-                        sidecar: 0,
-                        values: 0,
-                    };
-                    sources.push((from.clone(), imported.unwrap_or(source)));
+                    readings.extend(imported.is_none().then(|| Reading {
+                        path: from.clone(),
+                        key,
+                        state: FileState::default(),
+                        sidecars: 0,
+                        imported: Imported::of(id),
+                    }));
                     all.displaced.push(from.clone());
                 } else {
                     all.done.push(moved);
@@ -135,15 +148,15 @@ fn plan_moves(ingest: &Ingest, view: &View, moves: Vec<Move>) -> Result<MovePlan
             .extend((!changes.is_empty()).then_some((photo.current(), changes)));
         all.done.push(moved);
     }
-    ingest.state.sources.note(ingest.layout(), &sources)?;
+    in_place.note_imports(readings)?;
     Ok(all)
 }
 
 /// The paths of a photo's files in place, in all its versions.
-fn files_of(in_place: &InPlace, photo: &PhotoFile) -> Vec<PathBuf> {
+fn files_of(in_place: &Folders, photo: &PhotoFile) -> Vec<PathBuf> {
     let ids = BTreeSet::from_iter(photo.versions.iter().chain([&photo.id]));
     let files = ids.into_iter().flat_map(|id| in_place.files_of(id));
-    let is_listed = |file: &ListedFile| file.mark() != Mark::Deleted;
+    let is_listed = |file: &ListedFile| file.decision() != Decision::Deleted;
     // An overwritten version stays listed at its path for a moment, which may be the old path of the latest one.
     let is_current = |file: &ListedFile| file.id == photo.id || in_place.is_there(&file.id);
     files
@@ -225,7 +238,7 @@ fn changes(
             name: renamed(to),
         }],
         _ if *old != photo.folder => vec![FolderChange::Leaves(from)],
-        // { => The photo loses its first folder, so one of its further folders becomes the first.
+        // The photo loses its first folder, so one of its further folders becomes the first.
         new => {
             let other = others().find_map(|other| Some((folder_of(photo, other)?.clone(), other)));
             let Some((to, file)) = new.or(other) else {

@@ -1,16 +1,18 @@
 //! The progress of the scrub, and when its next pass is due. A pass over a large library takes hours, so the progress
-//! is saved in a file and the pass continues after a restart. The names of the fields of [`Pass`] are that file's
-//! format.
+//! is saved in the device store and the pass continues after a restart. The names of the fields of [`Pass`] are its
+//! format there.
 
 use std::collections::BTreeSet;
 
 use kinfolio_catalog::{FileHash, Height, Span};
 use kinfolio_core::error::Result;
-use kinfolio_core::folder::files::StateFile;
 use kinfolio_environment::now_ms;
 use serde::{Deserialize, Serialize};
 
 use crate::Replication;
+
+/// The name of the [`Pass`] in the device store.
+const STORED_AS: &str = "scrub";
 
 /// The state of the running or the latest pass, which is one full check of everything on this device.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -53,8 +55,8 @@ impl Pass {
     /// Reads the saved progress. Without any, the wait for the first pass begins now, because a new library has just
     /// hashed everything that it holds.
     pub(super) fn read(replication: &Replication) -> Self {
-        let saved = StateFile::json(replication.layout().scrub()).read_cache();
-        saved.unwrap_or_else(|| Self {
+        let saved = replication.layout().store().json::<Self>(STORED_AS).read();
+        saved.ok().flatten().unwrap_or_else(|| Self {
             since_ms: now_ms(),
             ..Self::default()
         })
@@ -62,9 +64,10 @@ impl Pass {
 
     /// Saves and publishes the progress.
     pub(super) fn save(&self, replication: &Replication) -> Result<()> {
-        let saved = StateFile::json(replication.layout().scrub()).write(self);
+        let value = replication.layout().store().json::<Self>(STORED_AS);
+        let saved = value.write(self);
         replication.state.scrub.send_replace(self.status());
-        saved
+        Ok(saved?)
     }
 
     /// Whether a pass is running, or the latest one finished long enough ago.

@@ -6,7 +6,7 @@ use clap::{ArgGroup, Args, Subcommand};
 use kinfolio_api_types::held::{
     HeldAnswer, HeldAnswered, HeldBody, HeldChanges, HeldWhat, HeldWhy,
 };
-use kinfolio_library::catalog::HeldId;
+use kinfolio_library::catalog::WaitingId;
 
 use super::history::{changed, relabelled};
 use crate::api::{Api, encoded};
@@ -34,7 +34,7 @@ enum HeldCommand {
 struct Chosen {
     /// The ids of the changes
     #[arg(value_name = "ID")]
-    ids: Vec<HeldId>,
+    ids: Vec<WaitingId>,
     /// All changes that wait
     #[arg(long)]
     all: bool,

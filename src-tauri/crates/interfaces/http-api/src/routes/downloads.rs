@@ -13,7 +13,7 @@ use kinfolio_http_access::Caller;
 use kinfolio_library::access::Grant;
 use kinfolio_library::catalog::{FileHash, PhotoFile};
 use kinfolio_library::edit::{Selection, near_misses};
-use kinfolio_library::export::copy::{self, Content, PhotoCopy};
+use kinfolio_library::export::exported_file::{self, Content, ExportedFile};
 use kinfolio_library::export::{self, DownloadPermit, ExportError, ExportId, Purpose};
 use kinfolio_library::{Library, LibraryError, browse, query};
 use parking_lot::Mutex;
@@ -186,8 +186,8 @@ pub(super) async fn copy_response(
     purpose: Purpose,
     headers: &HeaderMap,
 ) -> Result<Response, Problem> {
-    let PhotoCopy { photo, content, .. } =
-        copy::make_named(library.exporter(), photo, purpose).await?;
+    let ExportedFile { photo, content, .. } =
+        exported_file::make_named(library.exporter(), photo, purpose).await?;
     let response = match content {
         Content::Original => return whole_file(library, &photo, headers).await,
         Content::Drawn(drawn) => drawn.bytes.into_response(),

@@ -35,7 +35,7 @@ pub(crate) async fn apply(
     // Afterwards the caller cannot see the hidden photos any more, so their copies are found first.
     let mut copies = Vec::new();
     if change.hidden == Some(true) {
-        copies = alike::copies::of(&library, selection.clone()).await?;
+        copies = alike::duplicates::of(&library, selection.clone()).await?;
     }
     let already = edit::already_so(&library, selection.clone(), change.clone()).await?;
     let done = edit::apply(&library, selection, change, share.into()).await?;

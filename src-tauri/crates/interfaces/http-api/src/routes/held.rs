@@ -4,7 +4,7 @@ use axum::Json;
 use axum::extract::State;
 use kinfolio_api_types::Problem;
 use kinfolio_api_types::held::{HeldAnswer, HeldAnswered, HeldChanges};
-use kinfolio_library::{Library, held};
+use kinfolio_library::{Library, waiting};
 use serde::Deserialize;
 
 use super::search::bounded;
@@ -45,7 +45,7 @@ pub(crate) async fn list_held(
 ) -> Result<Json<HeldChanges>, Problem> {
     let limit = bounded(params.limit, LIMIT_DEFAULT, LIMIT_MAX)?;
     Ok(Json(
-        held::list(&library, params.album, params.new, limit)
+        waiting::list(&library, params.album, params.new, limit)
             .await?
             .into(),
     ))
@@ -65,7 +65,7 @@ pub(crate) async fn answer_held(
     extract::Json(body): extract::Json<HeldAnswer>,
 ) -> Result<Json<HeldAnswered>, Problem> {
     let (changes, state) =
-        held::answer(&library, body.ids.into_iter().collect(), body.apply).await?;
+        waiting::answer(&library, body.ids.into_iter().collect(), body.apply).await?;
     let state = state.into();
     Ok(Json(HeldAnswered { changes, state }))
 }

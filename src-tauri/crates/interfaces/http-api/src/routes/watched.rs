@@ -28,7 +28,7 @@ pub(crate) async fn watched_folders(
     State(library): State<Library>,
 ) -> Result<Json<WatchedFolders>, Problem> {
     Ok(Json(WatchedFolders {
-        folders: watched::list(library.ingest())?
+        folders: watched::list(library.ingest())
             .into_iter()
             .map(Into::into)
             .collect(),
@@ -60,7 +60,6 @@ pub(crate) async fn watch(
             tags,
             albums,
             in_place,
-            follows: None,
         },
     )
     .await?;
@@ -105,7 +104,7 @@ pub(crate) async fn unwatch(
     responses((status = 200, body = Cards))
 ))]
 pub(crate) async fn cards(State(library): State<Library>) -> Result<Json<Cards>, Problem> {
-    let folders = watched::list(library.ingest())?;
+    let folders = watched::list(library.ingest());
     let look = || {
         let cards = watched::cards().into_iter();
         Vec::from_iter(cards.map(|card| (watched::video_folders(&card), card)))

@@ -59,13 +59,13 @@ async fn a_stream_names_the_status_that_has_changed_since_it_was_read() {
     let mut stream = ask(&router, "GET", "/api/v1/events?stale=true", "").await;
 
     // The first of these does not change. The ledger does, but nobody has read it.
-    ask(&router, "GET", "/api/v1/watched", "").await;
+    drop(ask(&router, "GET", "/api/v1/watched", "").await);
     for change in [
         r#"{"time_zone": "Europe/Berlin"}"#,
         r#"{"time_zone": "Europe/Lisbon"}"#,
     ] {
-        ask(&router, "GET", HOUSEHOLD, "").await;
-        ask(&router, "PATCH", HOUSEHOLD, change).await;
+        drop(ask(&router, "GET", HOUSEHOLD, "").await);
+        drop(ask(&router, "PATCH", HOUSEHOLD, change).await);
         assert_eq!(
             next_stale(&mut stream).await,
             "event: stale\ndata: {\"route\":\"/api/v1/household\"}\n\n"
@@ -79,8 +79,8 @@ async fn the_window_is_told_without_a_stream() {
     let library = open(&folder).await;
     let (window, mut stale) = crate::for_window(&library);
     let change = r#"{"time_zone": "Europe/Berlin"}"#;
-    ask(&window, "GET", HOUSEHOLD, "").await;
-    ask(&window, "PATCH", HOUSEHOLD, change).await;
+    drop(ask(&window, "GET", HOUSEHOLD, "").await);
+    drop(ask(&window, "PATCH", HOUSEHOLD, change).await);
     let event = timeout(WAIT_MAX, stale.recv()).await.unwrap().unwrap();
     assert_eq!(event.route, Some(StatusRoute::Household));
 }

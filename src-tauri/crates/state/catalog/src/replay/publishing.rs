@@ -18,7 +18,7 @@ use crate::published::Lists;
 use crate::row::{HistoryKind, PhotoRow};
 use crate::whole_photos::ReadWholePhotos;
 use crate::{
-    CatalogError, FileHash, HeldId, LabelKind, LibraryEdit, PhotoChange, SettingsChange, tables,
+    CatalogError, FileHash, LabelKind, LibraryEdit, PhotoChange, SettingsChange, WaitingId, tables,
 };
 
 /// What is needed to follow one edit that may take something away.
@@ -287,7 +287,7 @@ impl Replay<'_> {
         place: &EditOrigin,
         link: LinkId,
         file: &FileHash,
-        change: Option<HeldId>,
+        change: Option<WaitingId>,
     ) -> Result<(), CatalogError> {
         let (_, _, versions) = self.versions_of(file)?;
         let mut photo = None;

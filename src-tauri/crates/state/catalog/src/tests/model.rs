@@ -101,7 +101,7 @@ impl Model {
             | LibraryEdit::FilesMoved(_)
             | LibraryEdit::BackupFound(_)
             | LibraryEdit::FolderInPlace { .. }
-            | LibraryEdit::Held(_)
+            | LibraryEdit::Waiting(_)
             | LibraryEdit::Answered(_)
             | LibraryEdit::Reported(_)
             | LibraryEdit::CloudLink(..)

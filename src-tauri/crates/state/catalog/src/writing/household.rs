@@ -12,13 +12,13 @@ use kinfolio_edits::payload::BackupFolder;
 use kinfolio_edits::settings::{Settings, SettingsChange};
 
 use super::Tables;
-use crate::held_rows::{self, HeldRow};
 use crate::household::{
     read_albums, read_members, read_or_default, read_settings, read_standings, read_writers,
 };
 use crate::storage::ReadableTable;
+use crate::waiting_rows::{self, WaitingRow};
 use crate::{
-    ActionName, CatalogError, HeldId, LabelRename, PausedAccess, Report, Standings, row, tables,
+    ActionName, CatalogError, LabelRename, PausedAccess, Report, Standings, WaitingId, row, tables,
 };
 
 impl Tables<'_> {
@@ -168,23 +168,23 @@ impl Tables<'_> {
         self.put_row(tables::CLOUD_LINKS_KEY, &links)
     }
 
-    pub(crate) fn put_held_change(
+    pub(crate) fn put_waiting_change(
         &mut self,
-        id: HeldId,
-        row: &HeldRow,
+        id: WaitingId,
+        row: &WaitingRow,
     ) -> Result<(), CatalogError> {
-        self.put_row(&held_rows::key(id), row)
+        self.put_row(&waiting_rows::key(id), row)
     }
 
-    pub(crate) fn take_held(&mut self, id: HeldId) -> Result<(), CatalogError> {
-        Ok(self.settings.remove(&held_rows::key(id))?)
+    pub(crate) fn take_waiting(&mut self, id: WaitingId) -> Result<(), CatalogError> {
+        Ok(self.settings.remove(&waiting_rows::key(id))?)
     }
 
     /// What waits of an action must not be applied after that was undone.
-    pub(crate) fn discard_held_of(&mut self, name: ActionName) -> Result<(), CatalogError> {
-        for (id, row) in held_rows::rows(&self.settings)? {
+    pub(crate) fn discard_waiting_of(&mut self, name: ActionName) -> Result<(), CatalogError> {
+        for (id, row) in waiting_rows::rows(&self.settings)? {
             if row.by.edit().device == name.device && row.action == Some(name.action.0) {
-                self.take_held(id)?;
+                self.take_waiting(id)?;
             }
         }
         Ok(())

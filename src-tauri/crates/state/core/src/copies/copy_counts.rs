@@ -392,7 +392,7 @@ pub async fn count(core: &Core) -> Result<Option<Duration>> {
         archive_revision: known_backup.archive_revision(),
         downloaded,
         recent: holders.recent(),
-        in_place: core.stores().in_place.revision(),
+        in_place: core.stores().folders.revision(),
     };
     let last_counts = &core.copies().counts;
     let is_current = last_counts

@@ -27,12 +27,12 @@ use crate::Core;
 use crate::backup_name::{address_of, disk_of};
 use crate::error::Result;
 use crate::household::settings::settings;
-use crate::unseen::is_overdue;
+use kinfolio_folders::unseen::is_overdue;
 use sightings::last_seen;
 
-pub use crate::unseen::UNSEEN_DAYS_MAX;
 pub use in_place::FoldersInPlace;
 pub use kinfolio_catalog::Safety;
+pub use kinfolio_folders::unseen::UNSEEN_DAYS_MAX;
 pub use sightings::{Absent, CopyLocation};
 pub(crate) use sightings::{Recent, Sightings};
 

@@ -9,7 +9,7 @@ use kinfolio_catalog::{FileHash, PhotoFile, RecordedCopies, View};
 
 use crate::Core;
 use crate::error::Result;
-use crate::stores::in_place::Presence;
+use kinfolio_folders::Presence;
 
 /// Returns `id` if that version exists anywhere or has no substitute, and otherwise its substitute. It blocks.
 ///
@@ -84,7 +84,7 @@ pub fn is_within_reach(core: &Core, view: &View, id: &FileHash) -> Result<bool> 
         || !copies.backups.is_empty()
         || copies.in_place.iter().any(is_other_in_reach)
         || core.stores().originals.holds(id)
-        || core.stores().in_place.find(*id)? == Some(Presence::Here))
+        || core.stores().folders.find(*id)? == Some(Presence::Here))
 }
 
 /// Whether a device that keeps all originals need not download this version, because another version takes its place. A

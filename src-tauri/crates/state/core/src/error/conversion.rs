@@ -7,12 +7,14 @@
 use std::io;
 use std::path::Path;
 
+use kinfolio_device_store::StoreError;
+use kinfolio_folders::{AnswerError, FoldersError};
 use kinfolio_messages::Trouble;
 use kinfolio_node::NodeError;
 use kinfolio_stores::OriginalError;
 use kinfolio_stores::preview_store::PreviewError;
 
-use super::{LibraryError, Result};
+use super::{Code, FeatureError, LibraryError, Result};
 use crate::messages::FILE_FAILED;
 
 impl From<&LibraryError> for Trouble {
@@ -30,6 +32,38 @@ impl From<&LibraryError> for Trouble {
         Self {
             message,
             ..Self::coded(error.code().name(), error.to_string())
+        }
+    }
+}
+
+impl From<StoreError> for LibraryError {
+    fn from(error: StoreError) -> Self {
+        Self::io(error.doing, &error.path, error.source)
+    }
+}
+
+impl From<FoldersError> for LibraryError {
+    fn from(error: FoldersError) -> Self {
+        match error {
+            FoldersError::Answer(error) => error.into(),
+            FoldersError::Io {
+                doing,
+                path,
+                source,
+            } => Self::io(doing, &path, source),
+        }
+    }
+}
+
+impl FeatureError for AnswerError {
+    fn code(&self) -> Code {
+        match self {
+            Self::Unknown(_) => Code::NotFound("folder_unknown"),
+            Self::NotAFolder(_) => Code::BadInput("not_a_folder"),
+            Self::TooFew { .. } => Code::Conflict("too_few_files"),
+            Self::Taken(_) => Code::Conflict("folder_not_empty"),
+            Self::NoRoom { .. } => Code::Conflict("no_room"),
+            Self::NothingToGet(_) => Code::Conflict("nothing_to_get"),
         }
     }
 }

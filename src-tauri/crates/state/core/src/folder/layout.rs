@@ -1,11 +1,13 @@
 //! The names of most files and folders inside a library ([`Layout`]), and the default location of a library. Other
 //! crates name some entries themselves, such as `blobs`, `thumbs`, `identity` and `backup.json`.
 //!
-//! These names are a stored format, so some keep older words, such as `bucket` for the backup and `thumbs` for
-//! previews. Nothing here writes to the disk.
+//! These names are a stored format, so some keep older words, such as `thumbs` for previews. Nothing here writes to
+//! the disk.
 
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
+
+use kinfolio_device_store::DeviceStore;
 
 use crate::error::{Code, FeatureError, LibraryError, Result};
 use crate::folder::permissions::FolderError;
@@ -54,8 +56,6 @@ paths! {
     pub secrets = "secrets.json";
     /// This device's credentials for clouds, mode 0600.
     pub backup_credentials = "backup-credentials.json";
-    /// How far this device has delivered each webhook.
-    pub webhooks = "webhooks.json";
     /// The folders that this device keeps up to date.
     pub updated_folders = "updated-folders.json";
     /// Uploads that can be continued.
@@ -71,21 +71,8 @@ paths! {
     pub catalog = "catalog";
     /// The search index. Can be rebuilt.
     pub index = "index";
-    /// Where the originals are that were left in place.
-    pub in_place = "files-in-place.log";
-    /// Which original was at each path when it was last imported.
-    pub sources = "sources.log";
-    /// The files in place that somebody has deleted, and whether people were asked about them.
-    pub deleted_files = "deleted-files.json";
-    /// The values that each sidecar had when it was last read, for the photos that have two sidecars.
-    pub sidecars = "sidecars.log";
-    /// The files that have gone bad in people's folders.
-    pub damaged_files = "damaged-files";
     /// Copies of the files in place that no backup and no other device has yet.
     pub temporary_copies = "temporary-copies";
-    /// How many new versions of files people have allowed to be stored in the backup. A person is asked first if a
-    /// program has changed many files, because their versions could double the backup's size and cost.
-    pub versions_allowed = "versions-allowed.json";
     /// The journals of unfinished imports.
     pub imports = "imports";
     /// Exists while this folder is being set up for a device that joins a household.
@@ -98,10 +85,6 @@ paths! {
     pub restoring = "restoring";
     /// The backup that this device was restored from, and how many epochs it listed then.
     pub restored_from = "restored-from";
-    /// How much of the ledger each backup is known to hold.
-    pub backup_ledger = "bucket-ledger";
-    /// Exists while a backup must be checked for missing originals.
-    pub backup_check = "bucket-check";
     /// What was read again from the files of photos, and is not in the ledger yet.
     pub reread = "reread";
     /// Which migrations this library has had.
@@ -111,8 +94,6 @@ paths! {
     /// An entry for each small file whose loss matters, which distinguishes a lost file from one that was never
     /// written. Many entries are full copies, including that of the credentials for clouds. See `small_files`.
     pub(crate) spare = "spare";
-    /// The progress of the latest scrub.
-    pub scrub = "scrub.json";
     /// A node's log files, as JSON lines.
     pub logs = "logs";
     /// Copies of the photos that were last dragged out of the window.
@@ -121,7 +102,7 @@ paths! {
     pub scratch = "scratch";
     /// The files other than photos that phones have put into their inboxes.
     pub inboxes = "inbox";
-    /// The folders that this device watches, and the files that it has seen in them.
+    /// The list of the watched folders whose files are copied. It outlasts a loss of the device store.
     pub watched = "watched";
     /// The street maps that people have added on this device.
     pub streets = "streets";
@@ -145,6 +126,11 @@ impl Layout {
     /// The library folder itself.
     pub fn root(&self) -> &Path {
         &self.root
+    }
+
+    /// What this device has found out for itself, and can find out again.
+    pub fn store(&self) -> DeviceStore {
+        DeviceStore::of(&self.root)
     }
 
     /// Checks that there is a library.

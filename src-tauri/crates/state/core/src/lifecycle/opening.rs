@@ -40,12 +40,12 @@ use crate::projection::rebuilding::{self, Reporter};
 use crate::projection::updating;
 use crate::stores::Stores;
 use crate::stores::claims::Claims;
-use crate::stores::in_place::InPlace;
 use crate::tasks::Tasks;
 use crate::tasks::power::Power;
 use crate::tasks::worker;
 use crate::writing::Writing;
 use crate::{Core, Inner};
+use kinfolio_folders::Folders;
 
 /// The first step: the library is locked, and its stores of files are open.
 pub struct Locked {
@@ -53,7 +53,7 @@ pub struct Locked {
     settings: DeviceSettings,
     /// The parts from which the requests of other devices are answered.
     pub served: Served,
-    in_place: Arc<InPlace>,
+    folders: Arc<Folders>,
     lock: FileLock,
 }
 
@@ -117,8 +117,8 @@ impl Locked {
         let _ = files::remove_dir_all(layout.scratch());
         let root = layout.root();
         let originals = OriginalStore::open(root).map_err(|error| original_error(root, error))?;
-        let in_place = Arc::new(InPlace::open(&layout)?);
-        let originals = originals.with_files_in_place(in_place.clone());
+        let folders = Arc::new(Folders::open(root)?);
+        let originals = originals.with_files_in_place(folders.clone());
         let previews = PreviewStore::open(root).map_err(|error| preview_error(root, error))?;
         let converted_videos = ConvertedVideos::open(root).doing("open the videos in", root)?;
         let served = Served {
@@ -134,7 +134,7 @@ impl Locked {
             layout,
             settings,
             served,
-            in_place,
+            folders,
             lock,
         })
     }
@@ -207,7 +207,7 @@ impl CoreParts {
             layout,
             settings,
             served,
-            in_place,
+            folders,
             lock,
         } = self.locked;
         let view = self.catalog.view()?;
@@ -238,7 +238,7 @@ impl CoreParts {
             unrecorded_reports: self.unrecorded_reports,
             stores: Stores {
                 originals: served.originals,
-                in_place,
+                folders,
                 previews: served.previews,
                 converted_videos: served.converted_videos,
                 claims: Claims::default(),

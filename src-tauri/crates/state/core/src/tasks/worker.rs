@@ -20,6 +20,7 @@ use kinfolio_environment::power::wakings;
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 use tokio_stream::wrappers::WatchStream;
+use tokio_util::sync::CancellationToken;
 
 use super::Tasks;
 use super::power::Work;
@@ -156,8 +157,8 @@ impl Trigger {
             Self::BackupDisk => watched(core.copies().known_backup.disk_changes(), Some(self)),
             Self::SuspectCopy => watched(core.copies().suspects.watch(), Some(self)),
             Self::Repair => watched(core.copies().suspects.repairs(), Some(self)),
-            Self::FolderInPlace => watched(core.stores().in_place.folder_news(), Some(self)),
-            Self::InPlace => watched(core.stores().in_place.arrivals(), Some(self)),
+            Self::FolderInPlace => watched(core.stores().folders.folder_news(), Some(self)),
+            Self::InPlace => watched(core.stores().folders.arrivals(), Some(self)),
         }
     }
 }
@@ -178,6 +179,12 @@ pub fn start<H: Host, W: Worker<H>>(host: &H, worker: W) {
         W::IS_BULK,
         run(host, worker),
     );
+}
+
+/// As [`start`], for a worker that also ends when `stop` is cancelled.
+pub fn start_until<H: Host, W: Worker<H>>(host: &H, worker: W, stop: CancellationToken) {
+    let work = stop.run_until_cancelled_owned(run(host, worker)).map(drop);
+    spawn(host.core().tasks(), name::<W>(), W::IS_BULK, work.boxed());
 }
 
 fn spawn(tasks: &Tasks, name: &'static str, is_bulk: bool, work: BoxFuture<'static, ()>) {

@@ -10,7 +10,6 @@ mod cloud_link;
 mod folder_in_place;
 mod grouping;
 mod guess;
-mod held;
 mod paused_access;
 mod place;
 mod publication;
@@ -20,6 +19,7 @@ mod taken;
 mod upload_notes;
 mod version;
 mod video;
+mod waiting;
 
 use added::{added_from_wire, added_to_wire};
 use bytes::{BufMut, Bytes, BytesMut};
@@ -65,7 +65,7 @@ pub enum DecodeError {
     FolderId,
     /// The id of a held change has another length.
     #[error("the id of a held change is not 8 bytes long")]
-    HeldId,
+    WaitingId,
     /// The id of a link has another length.
     #[error("the id of a link is not 8 bytes long")]
     CloudLinkId,
@@ -223,9 +223,9 @@ pub(super) fn encode(edit: &LibraryEdit, context: EditContext) -> Bytes {
                 on_own_disk: folder.is_on_own_disk,
             })
         }
-        LibraryEdit::Held(change) => held::to_wire(change),
-        LibraryEdit::Answered(ids) => held::answered_to_wire(ids),
-        LibraryEdit::Reported(report) => held::report_to_wire(report),
+        LibraryEdit::Waiting(change) => waiting::to_wire(change),
+        LibraryEdit::Answered(ids) => waiting::answered_to_wire(ids),
+        LibraryEdit::Reported(report) => waiting::report_to_wire(report),
         LibraryEdit::AccessPaused(paused) => paused_access::paused_to_wire(paused),
         LibraryEdit::AccessResumed(hashes) => paused_access::resumed_to_wire(hashes),
         LibraryEdit::CloudLink(id, step) => cloud_link::to_wire(*id, step),
@@ -295,9 +295,9 @@ pub(super) fn decode(payload: &[u8]) -> Result<DecodedEdit, DecodeError> {
             })
         }
         proto::library_edit::Edit::FolderInPlace(folder) => folder_in_place::from_wire(folder)?,
-        proto::library_edit::Edit::ChangeHeld(change) => held::from_wire(change)?,
-        proto::library_edit::Edit::HeldChangesAnswered(all) => held::answered_from_wire(&all)?,
-        proto::library_edit::Edit::DeviceReported(report) => held::report_from_wire(&report)?,
+        proto::library_edit::Edit::ChangeHeld(change) => waiting::from_wire(change)?,
+        proto::library_edit::Edit::HeldChangesAnswered(all) => waiting::answered_from_wire(&all)?,
+        proto::library_edit::Edit::DeviceReported(report) => waiting::report_from_wire(&report)?,
         proto::library_edit::Edit::AccessPaused(all) => paused_access::paused_from_wire(&all)?,
         proto::library_edit::Edit::AccessResumed(all) => paused_access::resumed_from_wire(&all)?,
         proto::library_edit::Edit::CloudLinkChanged(change) => cloud_link::from_wire(change)?,

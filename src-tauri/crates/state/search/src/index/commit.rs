@@ -1,6 +1,6 @@
 //! What a commit of the index says about itself.
 
-use kinfolio_catalog::{BlockMark, Cursor};
+use kinfolio_catalog::{BlockRef, Cursor};
 use tantivy::TantivyError;
 
 use crate::marks::store::Saved;
@@ -17,7 +17,7 @@ pub(super) struct Commit {
     /// How far the catalogue is indexed.
     pub(super) cursor: Cursor,
     /// The catalogue's last block at that time. It is above the cursor in the middle of a long update.
-    pub(super) origin: Option<BlockMark>,
+    pub(super) origin: Option<BlockRef>,
     pub(super) marks: Saved,
 }
 
@@ -40,11 +40,13 @@ impl Commit {
         let pending = pending.map_or_else(String::new, |(position, mark)| {
             format!(" {position} {mark}")
         });
-        let origin = self
-            .origin
-            .map_or_else(String::new, |BlockMark { height, mark }| {
-                format!("{FROM}{height} {mark}")
-            });
+        let origin = self.origin.map_or_else(
+            String::new,
+            |BlockRef {
+                 height,
+                 hash_prefix,
+             }| { format!("{FROM}{height} {hash_prefix}") },
+        );
         let Saved {
             file,
             length,
@@ -72,7 +74,10 @@ impl Commit {
         };
         let origin = match numbers(origin)?[..] {
             [] => None,
-            [height, mark] => Some(BlockMark { height, mark }),
+            [height, hash_prefix] => Some(BlockRef {
+                height,
+                hash_prefix,
+            }),
             _ => return None,
         };
         let height = next.checked_sub(1);

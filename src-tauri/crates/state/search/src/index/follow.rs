@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
 
-use kinfolio_catalog::{BlockMark, Cursor, FileHash, Height, Naming, OwnPlace, View};
+use kinfolio_catalog::{BlockRef, Cursor, FileHash, Height, Naming, OwnPlace, View};
 use tantivy::TantivyError;
 use tantivy::query::TermSetQuery;
 
@@ -368,7 +368,7 @@ impl Index {
         &self,
         writer: &mut Writer,
         cursor: Cursor,
-        origin: Option<BlockMark>,
+        origin: Option<BlockRef>,
     ) -> Result<(), IndexError> {
         writer.commit(&self.inner.dir, cursor, origin)?;
         self.inner.reader.reload()?;

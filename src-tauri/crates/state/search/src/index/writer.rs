@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use kinfolio_catalog::{BlockMark, Cursor, FileHash};
+use kinfolio_catalog::{BlockRef, Cursor, FileHash};
 use tantivy::query::AllQuery;
 use tantivy::{IndexWriter, TantivyError};
 
@@ -52,7 +52,7 @@ impl Writer {
         &mut self,
         dir: &Path,
         cursor: Cursor,
-        origin: Option<BlockMark>,
+        origin: Option<BlockRef>,
     ) -> Result<(), TantivyError> {
         // tantivy syncs the folder before it writes the commit, which covers a new file of marks.
         let marks = self.marks.save(dir)?;

@@ -4,6 +4,7 @@
 //! A new file is decoded and gets previews. Of a duplicate, only the sidecars are read, because they may add details. A
 //! duplicate also repairs the library's copy if that is missing or damaged.
 
+use std::fs::Metadata;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::Ordering;
 use std::sync::mpsc::SyncSender;
@@ -32,12 +33,14 @@ pub(super) struct FileToImport<'a> {
     /// Where to read the content. For a file from an archive, this is a temporary file.
     source: &'a Path,
     /// The path by which people know the file. It differs from `source` only for a file from an archive.
-    path: PathBuf,
+    pub(super) path: PathBuf,
+    /// What the system said about the file before it was read. `None` for a file from an archive.
+    pub(super) found: Option<Metadata>,
     /// The name that the photo gets. A name from another program's database wins, because Apple Photos names its files
     /// by UUID.
     name: String,
-    folder: String,
-    describing_files: &'a DescribingFiles,
+    pub(super) folder: String,
+    pub(super) describing_files: &'a DescribingFiles,
     /// The XMP sidecars, with their state before they are read.
     sidecars: Vec<SourceSidecar>,
 }
@@ -71,6 +74,7 @@ impl<'a> FileToImport<'a> {
                 .chain(&describing_files.second_xmp)
                 .filter_map(sidecar)
                 .collect(),
+            found: (source == path).then(|| source.metadata().ok()).flatten(),
             source,
             path,
             name,
@@ -340,6 +344,8 @@ impl Job<'_> {
             path: file.path.clone(),
             name: file.name.clone(),
             modified,
+            state: file.found.as_ref().map(FileState::of).unwrap_or_default(),
+            was_read: true,
             sidecars,
             values,
             own_values: has_two_sidecars.then(|| values_with(None)),
@@ -347,7 +353,7 @@ impl Job<'_> {
     }
 
     /// Reads the details that the sidecars of a duplicate add.
-    fn read_known(
+    pub(super) fn read_known(
         &self,
         file: &FileToImport<'_>,
         id: FileHash,

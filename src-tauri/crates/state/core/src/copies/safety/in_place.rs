@@ -15,8 +15,8 @@ use kinfolio_node::DeviceId;
 use super::{Copies, CopyHolders, SharedDisk};
 use crate::error::Result;
 use crate::known_backup::KnownBackup;
-use crate::stores::in_place::{Location, Status};
-use crate::unseen::is_overdue;
+use kinfolio_folders::unseen::is_overdue;
+use kinfolio_folders::{Location, Status};
 
 /// The folders in place whose files are known to exist.
 pub struct FoldersInPlace {
@@ -36,7 +36,7 @@ impl FoldersInPlace {
         let known_backup = &*holders.core.copies().known_backup;
         let backup = known_backup.folder();
         let relation = |status: &Status| Some(relation(status, backup.as_ref()?, known_backup));
-        let own = holders.core.stores().in_place.folders().into_iter();
+        let own = holders.core.stores().folders.statuses().into_iter();
         let own = own
             .filter(Status::counts)
             .map(|status| (status.folder.id, relation(&status)));
@@ -84,7 +84,7 @@ impl FoldersInPlace {
     ) -> bool {
         let is_backed_up_on = |device: &DeviceId| {
             if *device == holders.here {
-                let mut folders = holders.core.stores().in_place.folders_of(id).into_iter();
+                let mut folders = holders.core.stores().folders.folders_of(id).into_iter();
                 return folders.any(|folder| self.is_backed_up_in(folder, holders, copies));
             }
             // Only the other device knows whether its folder is on the backup's disk, so only a cloud counts here.

@@ -1,5 +1,5 @@
-//! Records when each device and backup was last seen. [Copies that stay unseen for too long](crate::unseen) make no
-//! photo safe, and `CopyHolders` uses these times to find them.
+//! Records when each device and backup was last seen. [Copies that stay unseen for too long](kinfolio_folders::unseen)
+//! make no photo safe, and `CopyHolders` uses these times to find them.
 //!
 //! A PC need not see the backup disk itself. The PC that has the disk verifies an original there at least once a month,
 //! and the time of that verification reaches the other PCs through the ledger.
@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use kinfolio_node::DeviceId;
 
-use crate::unseen::is_overdue;
+use kinfolio_folders::unseen::is_overdue;
 
 /// Where a copy is.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

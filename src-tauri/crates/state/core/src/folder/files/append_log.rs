@@ -1,4 +1,4 @@
-//! An append-only file of records with checksums, such as the list of files in place or the findings of recognition.
+//! An append-only file of records with checksums, such as the findings of recognition.
 //!
 //! The file starts with its *generation*, which is eight random bytes. *Frames* follow. A frame has the length and the
 //! CRC-32C of a record, in four little-endian bytes each, and then the record.

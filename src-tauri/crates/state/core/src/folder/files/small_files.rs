@@ -9,8 +9,7 @@
 //! has the same table as [`ALL`], and also lists the files that only save work.
 
 use std::collections::BTreeSet;
-use std::fs::{self, File};
-use std::io::Read;
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -19,15 +18,12 @@ use kinfolio_environment::now_ms;
 use kinfolio_messages::{Message, MessageText};
 use serde_json::Value;
 
-use super::{AppendLog, create_parent};
+use super::create_parent;
 use crate::folder::layout::Layout;
 use crate::messages;
 
 /// How long the status reports a loss.
 const REPORTED_FOR: Duration = Duration::from_secs(3 * 24 * 3600);
-
-/// The first record of a log is within this many bytes.
-const LOG_HEAD_BYTES: u64 = 64 << 10;
 
 /// A file in a library's folder whose loss matters.
 #[derive(Debug)]
@@ -56,7 +52,7 @@ pub const SECRETS: &str = "secrets.json";
 const TOKEN: &str = "api-token";
 
 /// All files whose loss matters.
-pub const ALL: [SmallFile; 13] = [
+pub const ALL: [SmallFile; 15] = [
     file(SECRETS, OnLoss::DenyAccess(messages::SECRETS_LOST)),
     file("access.json", OnLoss::DenyAccess(messages::SESSIONS_LOST)),
     file("removals.json", OnLoss::PutBack),
@@ -65,10 +61,12 @@ pub const ALL: [SmallFile; 13] = [
     file("after-gap.json", OnLoss::PutBack),
     file("network.json", OnLoss::PutBack),
     file("backup-credentials.json", OnLoss::PutBack),
+    file("backup.json", OnLoss::PutBack),
+    file("backup-archived", OnLoss::PutBack),
+    file("backup-doubts", OnLoss::PutBack),
     file("model-download.json", OnLoss::PutBack),
     file("watched/folders.json", OnLoss::PutBack),
     file(TOKEN, OnLoss::Report(messages::TOKEN_LOST)),
-    file("files-in-place.log", OnLoss::Report(messages::PLACES_LOST)),
     file("library.toml", OnLoss::Report(messages::SETTINGS_LOST)),
 ];
 
@@ -209,17 +207,9 @@ impl<'a> GuardedFile<'a> {
         }
     }
 
-    /// The content of the file, or only its beginning if it is a log. `None` if it cannot be read.
+    /// The content of the file. `None` if it cannot be read.
     fn content(&self) -> Option<Vec<u8>> {
-        let limit = if is_log(self.file.name) {
-            LOG_HEAD_BYTES
-        } else {
-            u64::MAX
-        };
-        let mut content = Vec::new();
-        let file = File::open(self.root.join(self.file.name)).ok()?;
-        file.take(limit).read_to_end(&mut content).ok()?;
-        Some(content)
+        fs::read(self.root.join(self.file.name)).ok()
     }
 
     /// The path of the file's entry in the folder `spare`.
@@ -235,12 +225,6 @@ impl<'a> GuardedFile<'a> {
     }
 }
 
-fn is_log(name: &str) -> bool {
-    Path::new(name)
-        .extension()
-        .is_some_and(|ending| ending == "log")
-}
-
 /// The released formats have no checksums, so this notices only the damage that breaks a format.
 fn is_well_formed(name: &str, content: &[u8]) -> bool {
     if Path::new(name)
@@ -249,9 +233,6 @@ fn is_well_formed(name: &str, content: &[u8]) -> bool {
     {
         let json = serde_json::from_slice(content);
         return matches!(json, Ok(Value::Object(_) | Value::Array(_)));
-    }
-    if is_log(name) {
-        return AppendLog::begins_intact(content);
     }
     if name == TOKEN {
         return may_be_token(content);

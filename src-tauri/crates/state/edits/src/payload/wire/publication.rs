@@ -6,8 +6,8 @@ use super::change::{adjustments_from_wire, adjustments_to_wire};
 use super::proto::library_edit::Edit;
 use super::taken::{time_from_wire, time_to_wire};
 use super::{DecodeError, LibraryEdit, array, ids_from_wire, ids_to_wire, photo_id, proto};
-use crate::held::HeldId;
 use crate::publication::{LinkId, Publication, PublishedPhoto};
+use crate::waiting::WaitingId;
 
 pub(super) fn to_wire(edit: &Publication) -> Edit {
     let left_out = edit
@@ -44,7 +44,7 @@ fn photo_to_wire(photo: &PublishedPhoto) -> proto::PublishedPhoto {
 
 pub(super) fn from_wire(edit: proto::LinkPublished) -> Result<LibraryEdit, DecodeError> {
     let left_out = edit.left_out.iter().map(|one| {
-        let change = HeldId(array(&one.change).ok_or(DecodeError::HeldId)?);
+        let change = WaitingId(array(&one.change).ok_or(DecodeError::WaitingId)?);
         Ok((one.file.as_deref().map(photo_id).transpose()?, change))
     });
     Ok(LibraryEdit::Publication(Box::new(Publication {
