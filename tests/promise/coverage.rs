@@ -27,7 +27,7 @@ const COVERED: &[(Kind, &str)] = &[
     ),
     (
         Kind::InPlace(Fate::Changed),
-        "originals_in_place src/in_place.rs",
+        "originals_in_place in_place/moves.rs",
     ),
     (Kind::InPlace(Fate::Moved), "files_moved"),
     (Kind::Folders(Event::NewFolder), "folder_in_place"),
@@ -65,7 +65,7 @@ const COVERED: &[(Kind, &str)] = &[
     (Kind::Work(Work::Hide), "hidden archived"),
     (Kind::Work(Work::Cover), "album cover folder search"),
     (Kind::Work(Work::Reorder), "order sequence moved"),
-    (Kind::Arrive(Way::Watched), "WatchedFolder src/watched.rs"),
+    (Kind::Arrive(Way::Watched), "WatchedFolder src/scanning.rs"),
     (Kind::Arrive(Way::Heic), "photo_drawn"),
     (Kind::Arrive(Way::Form), "files/form.rs"),
     (Kind::Arrive(Way::UploadedZip), "routes/archives.rs"),

@@ -53,6 +53,8 @@ struct Disk {
     days_away: u32,
     /// Whether the PC has seen it since the family began to use it.
     is_noticed: bool,
+    /// Whether a folder was moved to it or on it since the PC has last seen it.
+    has_unseen_move: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -140,7 +140,8 @@ fn deleted_photos_stay_deleted_and_a_share_that_disappears_is_waited_for() {
     let home = Household::found();
     let _node = home.serve();
     let share = home.folder("share");
-    let away = home.folder("away");
+    // Kinfolio does not look into hidden folders, so the share is out of reach there.
+    let away = home.folder(".away");
     let refused = home
         .run(["import", "--watch", share.to_str().unwrap()])
         .exited(2);

@@ -31,7 +31,7 @@ impl Family {
 
     pub(super) fn check_promises(&mut self) {
         for disk in self.disks.iter_mut().filter(|one| one.drive.is_plugged()) {
-            (disk.days_away, disk.is_noticed) = (0, true);
+            (disk.days_away, disk.is_noticed, disk.has_unseen_move) = (0, true, false);
         }
         let found = self.get("search?limit=1000")["photos"].clone();
         let shown =

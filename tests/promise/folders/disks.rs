@@ -88,7 +88,9 @@ impl Family {
     pub(super) fn clone_disk(&mut self, prng: &mut Prng) -> Option<String> {
         let old = self.connected_photo_disk(prng)?;
         let drive = &self.disks[old].drive;
-        let (copy, kind) = if prng.below(2) == 0 {
+        // A new disk that lacks the folder under its name looks like any other disk. Only a clone is known by its id.
+        let is_moved = self.disks[old].has_unseen_move && drive.has_serial();
+        let (copy, kind) = if prng.below(2) == 0 || is_moved {
             (drive.cloned(), "a clone")
         } else {
             let larger = Drive::blank();

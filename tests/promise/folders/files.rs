@@ -65,6 +65,7 @@ impl Family {
             role,
             days_away: 0,
             is_noticed: false,
+            has_unseen_move: false,
         });
         self.disks.len() - 1
     }
@@ -117,7 +118,8 @@ impl Family {
         }
         let from = self.path_of(&self.folders[at]);
         let name = from.file_name()?;
-        // A disk without a serial number that lacks the folder looks like any other disk, so the folder has to be found.
+        // A disk without a serial number that lacks the folder looks like any other disk, so the folder has to be
+        // found.
         let has_serial = self.folders[at]
             .disk
             .is_none_or(|disk| self.disks[disk].drive.has_serial());
@@ -138,6 +140,9 @@ impl Family {
             fs::create_dir(&from).unwrap();
         }
         (self.folders[at].disk, self.folders[at].path) = (disk, path);
+        if let Some(disk) = disk {
+            self.disks[disk].has_unseen_move = true;
+        }
         Some(format!(
             "{} is moved to {}",
             self.shown(&from),

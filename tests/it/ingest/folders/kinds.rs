@@ -167,7 +167,7 @@ fn every_kind_of_folder_survives_another_letter_and_another_disk() {
         let moved = larger.plug(&pc.home, 'H').join("Family/Photos");
         copy_with_times(&pc.folder, &moved);
         fs::remove_dir_all(&pc.folder).unwrap();
-        (pc.folder, pc.disk) = (moved, larger);
+        pc.folder = moved;
         pc.notice();
         pc.write("Italy/1.png", &with_stars(1));
         pc.write("Spain/7.png", &picture(7));
@@ -253,5 +253,106 @@ fn a_folder_inside_another_gives_each_photo_once_and_keeps_its_album() {
             let album = pc.home.json(["search", "album:Inner"]);
             assert_eq!(album["total"], 7, "{outer:?} {inner:?}");
         }
+    }
+}
+
+impl Pc {
+    fn watched(&self) -> Vec<PathBuf> {
+        let folders = self.home.ask_node("/api/v1/watched")["folders"].take();
+        let path = |folder: &Value| PathBuf::from(folder["path"].as_str().unwrap());
+        folders.as_array().unwrap().iter().map(path).collect()
+    }
+}
+
+#[test]
+fn a_late_list_hides_its_photo_even_if_the_file_was_touched_or_its_row_is_lost() {
+    let accidents: [fn(&Pc); 2] = [
+        |pc| pc.write("Italy/1.png", &picture(1)),
+        |pc| fs::remove_file(pc.home.root().join("device.db")).unwrap(),
+    ];
+    for kind in KINDS.into_iter().filter(|kind| kind.follows) {
+        for accident in accidents {
+            let mut pc = Pc::new(kind);
+            house::switch_off(pc.node.take().unwrap());
+            accident(&pc);
+            pc.write("Italy/.picasa.ini", b"[1.png]\r\nhidden=yes\r\n");
+            pc.node = Some(pc.home.serve());
+            wait();
+            assert_eq!(pc.photos(), "0 2 3 4 5", "{kind:?}");
+        }
+    }
+}
+
+#[test]
+fn a_deleted_watched_folder_is_not_found_in_a_folder_that_only_has_copies() {
+    // The place on the folder's disk or on a stick, and the pictures in it.
+    let others: [(char, &str, &[u64]); 3] = [
+        ('F', "Anna/Photos", &[0, 1, 2, 3, 4, 5, 8]),
+        ('F', "Doctor", &[0, 1, 2]),
+        ('G', "For Grandma", &[0, 1, 2, 3, 4, 5]),
+    ];
+    for (letter, name, pictures) in others {
+        let pc = Pc::new(KINDS[0]);
+        let mut stick = Drive::blank();
+        let stick = stick.plug(&pc.home, 'G');
+        let root = if letter == 'G' {
+            &stick
+        } else {
+            pc.folder.parent().unwrap()
+        };
+        for number in pictures {
+            put(
+                &root.join(format!("{name}/Italy/{number}.png")),
+                &picture(*number),
+            );
+        }
+        fs::remove_dir_all(&pc.folder).unwrap();
+        wait();
+        put(&root.join(name).join("9.png"), &picture(9));
+        wait();
+        assert_eq!(pc.photos(), "0 1 2 3 4 5", "{name}");
+        assert_eq!(pc.watched(), [pc.folder.as_path()], "{name}");
+    }
+}
+
+#[test]
+fn no_earlier_path_stays_watched_after_a_folder_that_has_moved_twice_is_unwatched() {
+    let mut pc = Pc::new(KINDS[0]);
+    let first = pc.folder.clone();
+    for name in ["Pictures", "Family"] {
+        let renamed = pc.folder.with_file_name(name);
+        fs::rename(&pc.folder, &renamed).unwrap();
+        pc.folder = renamed;
+        wait();
+    }
+    assert_eq!(pc.watched(), [pc.folder.as_path()]);
+    ran(pc.home.command(["import", "--unwatch"]).arg(&pc.folder)).succeeded();
+    put(&first.join("8.png"), &picture(8));
+    wait();
+    assert_eq!(pc.photos(), "0 1 2 3 4 5");
+}
+
+#[test]
+fn a_lost_original_comes_back_with_its_file() {
+    for kind in KINDS.into_iter().filter(|kind| kind.copies) {
+        let pc = Pc::new(kind);
+        let id = id_of(1);
+        let stored = pc
+            .home
+            .root()
+            .join("blobs")
+            .join(&id[..2])
+            .join(&id[2..4])
+            .join(&id);
+        fs::remove_file(&stored).unwrap();
+        ran(pc
+            .home
+            .command(["export", "1.png", "--to"])
+            .arg(pc.folder.with_file_name("Export")));
+        wait();
+        assert_eq!(pc.home.json(["search", "is:lost"])["total"], 1, "{kind:?}");
+        pc.write("Italy/1.png", &picture(1));
+        pc.notice();
+        assert_eq!(fs::read(&stored).unwrap(), picture(1), "{kind:?}");
     }
 }

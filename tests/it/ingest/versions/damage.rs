@@ -184,7 +184,8 @@ fn a_half_written_file_is_damage_only_when_nobody_finishes_it() {
     });
     family.write("a.png", &shot.turned().png()[..4000]);
     assert!(family.damage().is_null());
-    house::advance(seconds(1000));
+    house::close_lids(house::days(1));
+    family.notice();
     assert_eq!(family.damage()["files"], 1);
     family.write("a.png", &shot.turned().png());
     assert!(family.damage().is_null());

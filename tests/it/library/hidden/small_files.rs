@@ -158,7 +158,7 @@ fn no_caller_gains_by_the_loss_of_any_small_file_and_each_loss_is_reported() {
     let spares = library.files(&["spare"]);
     for (path, content) in &files {
         let name = path.strip_prefix(home.root()).unwrap().to_str().unwrap();
-        let only_saves_work = documented(name).contains("only saves work");
+        let only_saves_work = documented(name).contains("Nothing is reported");
         for (how, damage) in DAMAGES {
             match damage(content) {
                 Some(damaged) => fs::write(path, damaged).unwrap(),

@@ -275,10 +275,11 @@ impl Listing {
     /// Whether this file describes a photo or belongs to one, so that it is not imported itself. A JSON file whose name
     /// fits but whose content is not about a photo is not assigned, and so is imported.
     pub(crate) fn is_assigned(&self, path: &Path) -> bool {
-        let is_json = folded_name_without(path, ".json").is_some();
+        let is_json = || folded_name_without(path, ".json").is_some();
         self.album_json.as_deref() == Some(path)
             || self.auxiliary_files.contains_key(path)
-            || (self.describing.contains(path) && (!is_json || self.kind(path) != JsonKind::Other))
+            || (self.describing.contains(path)
+                && (!is_json() || self.kind(path) != JsonKind::Other))
     }
 
     /// Whether the photo with this name was in the trash of Google Photos.

@@ -79,7 +79,7 @@ pub async fn dismiss(ingest: &Ingest, report: &Report) -> Result<()> {
     publish(ingest).await
 }
 
-/// The worker that stops following folders with much damage, and takes repaired or deleted files off the list.
+/// The worker that stops following folders with much damage, and takes repaired or deleted files out of the table.
 pub(crate) struct WatchingDamage;
 
 impl Worker<Ingest> for WatchingDamage {

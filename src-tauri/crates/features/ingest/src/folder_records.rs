@@ -1,8 +1,8 @@
 //! Keeps the ledger's records of this device's folders in place up to date.
 //!
-//! The list of files in place is only on this device, but the ledger has one record for each folder. So if this PC is
+//! The table of files is only on this device, but the ledger has one record for each folder. So if this PC is
 //! lost, a restored PC can still ask "Where is *Pictures* now?". In the other direction, [`repair_list`] rebuilds lost
-//! entries of this device's list from the ledger.
+//! entries of this device's table from the ledger.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -53,8 +53,8 @@ fn edits(ingest: &Ingest, view: &View, have_files_moved: bool) -> Result<Vec<Byt
     let is_unlisted = |record: &&FolderRecord| {
         record.state != FolderState::GivenUp && in_place.folder(record.id).is_none()
     };
-    // The ledger has a folder that the list lacks. The list is repaired first, or the folder would be recorded as given
-    // up below.
+    // The ledger has a folder that the table lacks. The table is repaired first, or the folder would be recorded as
+    // given up below.
     if recorded.values().any(is_unlisted) {
         repair_list(ingest, view)?;
     }
@@ -102,7 +102,7 @@ fn edits(ingest: &Ingest, view: &View, have_files_moved: bool) -> Result<Vec<Byt
             );
         }
     }
-    // The records that remain belong to folders that are no longer on the list.
+    // The records that remain belong to folders that are no longer in the table.
     for before in recorded
         .into_values()
         .filter(|record| record.state != FolderState::GivenUp)
@@ -153,7 +153,7 @@ fn needs_new_record(status: &Status, before: Option<&FolderRecord>) -> bool {
     needed(&now) != needed(before) || now.seen_ms.abs_diff(before.seen_ms) >= SEEN_AGE_MS
 }
 
-/// Puts files back on this device's list if the ledger has them in place here but the list has lost them. It blocks.
+/// Puts files back in this device's table if the ledger has them in place here but the table has lost them. It blocks.
 pub(crate) fn repair_list(ingest: &Ingest, view: &View) -> Result<()> {
     let stores = ingest.stores();
     let mut lacking = view.in_place(ingest.device())?;

@@ -78,7 +78,7 @@ impl Worker<Ingest> for RecordingFiles {
 /// short command has no workers that would do that.
 ///
 /// # Errors
-/// The list of watched folders or the ledger cannot be written.
+/// The table or the ledger cannot be written.
 pub async fn record_answer(ingest: &Ingest) -> Result<()> {
     folders::publish(ingest).await?;
     record_present(ingest).await?;

@@ -1,4 +1,4 @@
-//! Adds folders and files to the list when they are imported in place, and decides which listed folder each file
+//! Adds folders and files to the table when they are imported in place, and decides which listed folder each file
 //! belongs to.
 //!
 //! A file belongs to the innermost listed folder on its disk. A folder inside an imported folder is not listed
@@ -17,7 +17,6 @@ use walkdir::WalkDir;
 use crate::error::Result;
 use crate::folder::{Folder, Location};
 use crate::likely::Likeness;
-use crate::moving::old_path;
 use crate::probe::Probe;
 use crate::table::{Decision, Entry, ListedFile, Move, Record, Table};
 use crate::{Folders, key_of};
@@ -38,7 +37,7 @@ impl Folders {
         self.add_folder(path, Some(following))
     }
 
-    /// As [`Folders::follow`], for a folder that was followed before. The path is only looked up in the list
+    /// As [`Folders::follow`], for a folder that was followed before. The path is only looked up in the table
     /// and not in the file system, because another disk may be connected there now.
     pub fn follow_listed(&self, path: &Path, following: Following) -> Result<()> {
         let listed = self
@@ -256,6 +255,15 @@ fn records_for_new(table: &Table, new: &Folder) -> Vec<Record> {
     records
 }
 
+/// The path that a file had before a move. For a folder of a lost PC, the path is relative and begins with the folder's
+/// name.
+pub(crate) fn old_path(folder: &Folder, file: &ListedFile) -> PathBuf {
+    if folder.path.is_absolute() {
+        return file.path.clone();
+    }
+    Path::new(&folder.name).join(file.inside())
+}
+
 /// Resolves `..` in a path. With it, the path would not be a prefix of the paths of the files inside.
 fn without_dots(path: &Path) -> PathBuf {
     let has_dots = path.components().any(|name| name == Component::ParentDir);
@@ -264,7 +272,7 @@ fn without_dots(path: &Path) -> PathBuf {
 }
 
 impl Table {
-    /// The path keys that are known to belong to a listed original but have no file on the list, each with that
+    /// The path keys that are known to belong to a listed original but have no file in the table, each with that
     /// original and its length.
     fn unlisted_copies(&self) -> HashMap<crate::PathKey, (FileHash, u64)> {
         let copies = self.by_path.iter().filter_map(|(key, id)| {

@@ -5,7 +5,6 @@
 //! [`Folders::plan_choice`] and [`Folders::plan_new_place`] before they are carried out, so a refused answer changes
 //! nothing.
 
-mod error;
 mod new_place;
 
 use std::collections::BTreeSet;
@@ -19,13 +18,12 @@ use kinfolio_formats::names::escaped_path;
 use kinfolio_stores::FileState;
 use walkdir::WalkDir;
 
-use crate::error::{IoContext, Result};
+use crate::error::{AnswerError, IoContext, Result};
 use crate::folder::{Clones, Folder, Location, Question};
 use crate::likely::{Likeness, Match, SearchRoot, is_on_card, is_searched};
 use crate::table::{Decision, Entry, ListedFile, Record};
 use crate::{Folders, key_of_real};
 
-pub use error::AnswerError;
 pub use new_place::NewFolder;
 
 /// A file that is known only from the ledger, such as a file of a lost PC.
@@ -44,7 +42,7 @@ pub struct Asked {
     folder: Folder,
     files: Vec<ListedFile>,
     location: Location,
-    /// Whether the folder is not on this device's list yet, because it belonged to another device.
+    /// Whether the folder is not in this device's table yet, because it belonged to another device.
     is_new: bool,
 }
 
@@ -65,7 +63,7 @@ pub struct Chosen {
 }
 
 impl Sought {
-    /// The list's entry for this file in `folder`. It is not trusted until it is hashed.
+    /// The table's entry for this file in `folder`. It is not trusted until it is hashed.
     pub(crate) fn in_folder(&self, folder: &Folder, decision: Decision) -> ListedFile {
         ListedFile {
             id: self.id,
@@ -107,7 +105,7 @@ impl Asked {
         &self.files
     }
 
-    /// The records that put the folder and its files on the list. There are none if it is listed already.
+    /// The records that put the folder and its files in the table. There are none if it is listed already.
     fn records(&self) -> Vec<Record> {
         let files = self
             .files

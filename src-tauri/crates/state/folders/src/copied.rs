@@ -85,6 +85,9 @@ impl Folders {
             Some(false) => return Ok(Location::NoDisk),
             Some(true) => {}
         }
+        if folder.has_successor {
+            self.change_folder(folder.id, |folder| folder.has_successor = false)?;
+        }
         if folder.disk == Disk::default() || now_ms().abs_diff(folder.seen_ms) >= SEEN_AGE_MS {
             let now = self.folder_at(&folder.path);
             self.change_folder(folder.id, |folder| {
@@ -123,7 +126,10 @@ impl Folders {
         if is_on_card(&folder.path) || files.iter().any(|file| is_on_card(&file.path)) {
             return Ok(());
         }
-        let found = self.under_other_letter(folder, &connected).or_else(|| {
+        let on_own_disk = self.under_other_letter(folder, &files, &connected);
+        // While its disk is away, a folder may come back with new photos, whatever has been found elsewhere.
+        let has_moved = on_own_disk.is_some() || self.is_disk_here(folder, &connected);
+        let found = on_own_disk.or_else(|| {
             let places = self.likely_places(folder, &connected);
             let is_allowed = |path: &Path| path != folder.path && !is_on_card(path);
             let found = (!files.is_empty())
@@ -150,25 +156,36 @@ impl Folders {
                 ..new
             };
             let mut records = table.inherited_rows(old.id, &new);
-            records.push(Record::folder(Folder {
-                has_successor: true,
-                destinations: [new.id].into(),
-                ..old.clone()
-            }));
+            let is_left = |it: &&Folder| it.id == old.id || it.destinations.contains(&old.id);
+            let left = table.copied.values().filter(is_left);
+            for left in left.filter(|it| has_moved && it.id != new.id) {
+                records.push(Record::folder(Folder {
+                    has_successor: left.has_successor || left.id == old.id,
+                    destinations: [new.id].into(),
+                    ..left.clone()
+                }));
+            }
             records.insert(0, Record::folder(new));
             records
         })
     }
 
-    /// The folder on its own disk, if that is connected at another root.
-    fn under_other_letter(&self, folder: &Folder, connected: &[Disk]) -> Option<Match> {
+    /// The folder on its own disk, if that is connected at another root. Two sticks of one make can have the same id,
+    /// so one of the folder's files has to be there.
+    fn under_other_letter(
+        &self,
+        folder: &Folder,
+        files: &[ListedFile],
+        connected: &[Disk],
+    ) -> Option<Match> {
         let inside = folder.on_disk()?;
         let mut disks = connected.iter().filter(|disk| {
             disk.id.is_some() && disk.id == folder.disk.id && disk.root != folder.disk.root
         });
         disks.find_map(|disk| {
             let path = disk.root.join(&inside).components().collect::<PathBuf>();
-            self.match_at(&path, disk, Path::new(""), &[])
+            let found = self.match_at(&path, disk, Path::new(""), files)?;
+            (files.is_empty() || found.found > 0).then_some(found)
         })
     }
 
@@ -181,8 +198,8 @@ impl Folders {
         })
     }
 
-    /// Whether a match is the watched folder itself. Watching imports all photos there, so a visitor's stick with some
-    /// of the files and private ones beside them must not count.
+    /// Whether a match is the watched folder itself. Watching imports all that is put there, so Anna's own `Camera`
+    /// must not count because it has some of the family's photos, nor `Doctor` because one scan was copied into it.
     fn is_watched_folder(
         &self,
         folder: &Folder,
@@ -190,15 +207,13 @@ impl Folders {
         found: &Match,
         connected: &[Disk],
     ) -> bool {
-        let is_disk_here = self.is_disk_here(folder, connected);
-        let is_at_home = folder.is_on(&found.disk) || self.is_system_disk(&found.disk);
+        let is_renamed = folder.is_on(&found.disk) && found.found > 1;
+        // What the PC has of a stick that is unplugged is a copy, and not the stick's new place.
+        let is_copy = !self.is_disk_here(folder, connected) && self.is_system_disk(&found.disk);
         let is_nearly_whole = 10 * found.found >= 9 * files.len();
-        found.has_half()
-            && match self.likeness(folder, files, found) {
-                Likeness::Same => is_disk_here || found.has_name_of(folder) && is_nearly_whole,
-                Likeness::WithMorePhotos => is_disk_here && is_at_home && found.has_name_of(folder),
-                Likeness::Other => false,
-            }
+        (is_renamed || found.has_name_of(folder) && !is_copy)
+            && is_nearly_whole
+            && self.likeness(folder, files, found) == Likeness::Same
     }
 
     fn is_disk_here(&self, folder: &Folder, connected: &[Disk]) -> bool {

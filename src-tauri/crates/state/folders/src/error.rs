@@ -1,11 +1,13 @@
 //! Why a call of this crate has failed.
 
+mod answer;
+
 use std::io;
 use std::path::{Path, PathBuf};
 
 use kinfolio_device_store::StoreError;
 
-use crate::AnswerError;
+pub use answer::AnswerError;
 
 pub(crate) type Result<T> = std::result::Result<T, FoldersError>;
 

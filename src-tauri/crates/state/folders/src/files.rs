@@ -3,7 +3,7 @@
 //! A reader of an original calls `unchanged`, and [`Folders::find`] if that fails. The scanner takes the files
 //! that differ from the table through four steps, of which only the second and third read any content:
 //!
-//! 1. [`Folders::survey`] compares the length and times of each file with the list.
+//! 1. [`Folders::survey`] compares the length and times of each file with the table.
 //! 2. [`Folders::check`] hashes the files that differ, and trusts the intact ones again.
 //! 3. [`Folders::search`] looks elsewhere for the files that are gone.
 //! 4. [`Folders::absences`] returns the files that are still absent.
@@ -24,8 +24,9 @@ use kinfolio_stores::{FileInPlace, FileState};
 use tokio::time::Instant;
 
 use crate::error::Result;
-use crate::folder::{Clones, Location, Status};
+use crate::folder::{Clones, Location};
 use crate::probe::{Probe, has_state, probe};
+use crate::status::Status;
 use crate::table::{Decision, Entry, ListedFile, Record};
 use crate::{Folders, PathKey};
 

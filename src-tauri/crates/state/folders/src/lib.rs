@@ -20,7 +20,7 @@
 //!
 //! - `table` and `rows` are the table in memory, and `stored` is the table on disk.
 //! - `scanner` compares a folder with it. `readings` has what imports have made of each file.
-//! - `adding` and `copied` list folders and files, and `folder` decides the state of a folder in place.
+//! - `adding` and `copied` list folders and files, and `status` decides the state of a folder in place.
 //! - `locating` finds each folder's disk. `files`, `probe` and `trace` check single files in place.
 //! - `search`, `likely` and `moving` find files and folders that have moved, and update the table.
 //! - `answers` and `destinations` deal with the questions to a person, and `recorded` with a table that is lost.
@@ -43,6 +43,7 @@ mod rows;
 pub mod scanner;
 mod search;
 mod shares;
+mod status;
 pub mod stored;
 mod table;
 mod trace;
@@ -63,14 +64,15 @@ use error::Result;
 use shares::Shares;
 use table::{Record, Table};
 
-pub use answers::{AnswerError, Asked, Choice, Chosen, NewFolder, Sought};
-pub use error::FoldersError;
+pub use answers::{Asked, Choice, Chosen, NewFolder, Sought};
+pub use error::{AnswerError, FoldersError};
 pub use files::{Absence, Instead, OtherFile, Presence};
-pub use folder::{Folder, Location, Question, Status};
+pub use folder::{Folder, Location, Question};
 pub use likely::{common_folder, home_folder, is_on_card};
 pub use readings::{DamagedFile, Reading, sidecar_fingerprint};
 pub use rows::{CheckedCopy, Imported, Reason, SidecarValues};
 pub use scanner::Scanner;
+pub use status::Status;
 pub use table::{Decision, ListedFile, Move};
 pub use trace::Trace;
 
@@ -296,12 +298,12 @@ impl Folders {
         })
     }
 
-    /// Takes files off the list. They stay on their disks.
+    /// Takes files out of the table. They stay on their disks.
     pub fn forget(&self, files: &[ListedFile]) -> Result<()> {
         self.write(files.iter().map(ListedFile::removed).collect())
     }
 
-    /// As [`Folders::forget`], for files that were marked as deleted. A file that has come back since stays listed.
+    /// As [`Folders::forget`], for files that count as deleted. A file that has come back since stays listed.
     pub fn forget_deleted(&self, files: &[ListedFile]) -> Result<()> {
         self.change(|table| {
             let listed = files.iter().filter_map(|file| table.current(file));
@@ -310,16 +312,16 @@ impl Folders {
         })
     }
 
-    /// Takes files off the list that are gone while their originals have other files. It also notes a [`Move`] without
-    /// a new path for each, so that the photos are no longer listed in those folders.
+    /// Takes files out of the table that are gone while their originals have other files. It also notes a [`Move`]
+    /// without a new path for each, so that the photos are no longer listed in those folders.
     pub fn forget_second_copies(&self, files: &[ListedFile]) -> Result<()> {
         let left = |file: &ListedFile| Record::Moved(Move::new(file.id, file.path.clone(), None));
         let records = files.iter().flat_map(|file| [left(file), file.removed()]);
         self.write(records.collect())
     }
 
-    /// Marks files as deleted, and notes a [`Move`] without a new path for each, so that their photos are no longer
-    /// listed in those folders.
+    /// Notes that files are deleted, and notes a [`Move`] without a new path for each, so that their photos are no
+    /// longer listed in those folders.
     pub fn note_left(&self, files: &[ListedFile]) -> Result<()> {
         let left = |file: &ListedFile| Record::Moved(Move::new(file.id, file.path.clone(), None));
         self.write(files.iter().map(left).collect())?;

@@ -17,9 +17,10 @@ use walkdir::WalkDir;
 
 use crate::Folders;
 use crate::error::Result;
-use crate::folder::{Clones, Folder, Location, Question, state_of};
+use crate::folder::{Clones, Folder, Location, Question};
 use crate::likely::{has_file, home_folder, is_on_card};
 use crate::probe::has_stand_in;
+use crate::status::state_of;
 use crate::table::{Decision, FolderRow, ListedFile, Record, Sighting};
 use crate::unseen::is_overdue;
 
@@ -94,7 +95,7 @@ impl Spot {
 }
 
 impl Folders {
-    /// Locates all folders, and takes the folders off the list that have no files and that nobody needs any more.
+    /// Locates all folders, and takes the folders out of the table that have no files and that nobody needs any more.
     pub fn locate_all(&self) -> Result<()> {
         let ids = BTreeSet::from_iter(self.table.lock().folders.keys().copied());
         self.locate(&ids)?;
@@ -201,9 +202,9 @@ impl Folders {
         }
     }
 
-    /// Locates a folder, starting from its entry in the list. If that entry has changed meanwhile, this records nothing
-    /// and returns `None`. For example, a person has just chosen the clone of the disk. Writing the old path back would
-    /// undo that answer, and the new photos on the clone would never be imported.
+    /// Locates a folder, starting from its entry in the table. If that entry has changed meanwhile, this records
+    /// nothing and returns `None`. For example, a person has just chosen the clone of the disk. Writing the old path
+    /// back would undo that answer, and the new photos on the clone would never be imported.
     pub(crate) fn locate_from(
         &self,
         folder: &Folder,

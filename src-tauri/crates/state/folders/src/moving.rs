@@ -1,4 +1,4 @@
-//! Updates the list when files were found together in another folder. What that means depends on the old folder:
+//! Updates the table when files were found together in another folder. What that means depends on the old folder:
 //!
 //! | the old folder | the new folder is | result |
 //! |---|---|---|
@@ -24,7 +24,7 @@ use kinfolio_environment::now_ms;
 use kinfolio_stores::FileState;
 use tokio::time::Instant;
 
-use crate::adding::FileRecorder;
+use crate::adding::{FileRecorder, old_path};
 use crate::error::Result;
 use crate::folder::{Folder, Location};
 use crate::likely::{Likeness, Match, SearchRoot, common_folder, is_on_card};
@@ -33,7 +33,7 @@ use crate::{Folders, key_of_real};
 
 impl Folders {
     /// Looks in `places` for the files that are `lacking` in a folder. If at least half of them are together somewhere,
-    /// the list is updated. A smaller match only becomes a suggestion for the person.
+    /// the table is updated. A smaller match only becomes a suggestion for the person.
     pub(crate) fn follow_files(
         &self,
         folder: &Folder,
@@ -382,13 +382,4 @@ fn entry_in(folder: &Folder, inside: &Path, file: &ListedFile, now: FileState) -
         decision: Decision::Listed,
         is_offered: false,
     }
-}
-
-/// The path that a file had before a move. For a folder of a lost PC, the path is relative and begins with the folder's
-/// name.
-pub(crate) fn old_path(folder: &Folder, file: &ListedFile) -> std::path::PathBuf {
-    if folder.path.is_absolute() {
-        return file.path.clone();
-    }
-    Path::new(&folder.name).join(file.inside())
 }

@@ -29,7 +29,7 @@ use crate::error::Result;
 use crate::rows::{Outcome, Row};
 use crate::table::Record;
 use crate::{Absence, Folder, Folders, Location, Reason, key_of};
-use listing::{Difference, Directory, Look};
+use listing::{Difference, Directory, Look, Unread};
 
 /// A difference counts when it has stayed the same for this long. Programs save in several steps, and some file systems
 /// count time in steps of two seconds.
@@ -80,7 +80,7 @@ pub trait Rules {
     /// It cannot be read.
     fn inspect(&self, path: &Path) -> io::Result<Content>;
 
-    /// When the library got an original, in Unix milliseconds. `None` if it has no record of it.
+    /// When the library got an original, in Unix milliseconds. `None` if it has no record of it, or has lost it.
     fn added_ms(&self, id: &FileHash) -> Option<i64>;
 }
 
@@ -305,7 +305,7 @@ impl Scanner {
     /// Ends the difference at the path of a file, and returns the record for its row.
     fn record(&mut self, folders: &Folders, found: &Found, outcome: Outcome) -> Result<Record> {
         if let Some(difference) = self.difference(&found.inside) {
-            difference.unread = None;
+            (difference.unread, difference.has_new_list) = (None, false);
         }
         let key = key_of(&found.path);
         // The import may have written the row of another folder around this path.
@@ -330,7 +330,8 @@ impl Scanner {
         Ok(Record::Import(place, key, Box::new(edit)))
     }
 
-    /// Yields those of these files again that were imported before, because a list now says more about them.
+    /// Yields these files again, even if they turn out to be known, because a list now says more about them. It may say
+    /// that they are hidden.
     pub fn read_again(&mut self, folders: &Folders, paths: &[PathBuf], now: Instant) {
         let Some(top) = self.folder.as_ref().map(|folder| folder.path.clone()) else {
             return;
@@ -339,15 +340,24 @@ impl Scanner {
             let (Ok(inside), Ok(found)) = (path.strip_prefix(&top), path.metadata()) else {
                 continue;
             };
-            let state = FileState::of(&found);
+            let Some(directory) = inside.parent().and_then(|it| self.directories.get_mut(it))
+            else {
+                continue;
+            };
             let table = folders.table.lock();
             let row = table.rows.get(&(self.id, inside.to_owned()));
-            if let Some(row) = row.filter(|row| row.outcome == Some(Outcome::Imported))
-                && row.state == state
-                && let Some(directory) = inside.parent().and_then(|it| self.directories.get_mut(it))
-            {
-                let look = Look::of(state, row.sidecars);
-                directory.add(path, Difference::described(look, now));
+            if let Some(row) = row.filter(|row| row.outcome == Some(Outcome::Imported)) {
+                let look = Look::of(FileState::of(&found), row.sidecars);
+                let known = directory.differences.entry(path.clone());
+                let difference = known.or_insert_with(|| Difference::new(Some(look), now));
+                difference.unread.get_or_insert(Unread::Touched);
+                // A file that has not changed need not settle.
+                if row.state == look.state {
+                    difference.due = now;
+                }
+            }
+            if let Some(difference) = directory.differences.get_mut(path) {
+                difference.has_new_list = difference.unread.is_some();
             }
         }
     }

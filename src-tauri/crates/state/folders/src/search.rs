@@ -8,8 +8,10 @@
 //!
 //! 1. Folders that are gone are looked for as a whole, in the likely places.
 //! 2. Single files are looked for inside the listed folders.
-//! 3. Groups of files from folders that are still there are looked for in the likely places.
-//! 4. Groups, and then single files, are looked for at any depth next to their folders.
+//! 3. Groups of files from folders that are still there are looked for in the likely places on their own disks.
+//! 4. Groups are looked for at any depth next to their folders.
+//! 5. Groups are looked for on the other disks. These come late, because a disk that the family has replaced still has
+//! a    copy of every file. 6. Single files are looked for at any depth next to their folders.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::ffi::OsString;
@@ -102,10 +104,21 @@ impl Folders {
         self.follow_groups(&mut sought, &[Location::NoFolder], &likely)?;
         let inside = self.candidates(&sought, Area::Inside);
         self.find_singly(&mut sought, &inside, Area::Inside, &mut look_alikes)?;
-        self.follow_groups(&mut sought, &[Location::Here], &likely)?;
+        let on_own_disk = |folder: &Folder, _: &[ListedFile]| {
+            let mut disks = connected_disks();
+            disks.retain(|disk| folder.is_on(disk));
+            self.likely_places(folder, &disks)
+        };
+        self.follow_groups(&mut sought, &[Location::Here], &on_own_disk)?;
         let nearby = self.candidates(&sought, Area::Nearby);
         let deeper = |_: &Folder, files: &[ListedFile]| Vec::from_iter(shared_top(files, &nearby));
         self.follow_groups(&mut sought, &[Location::NoFolder, Location::Here], &deeper)?;
+        let elsewhere = |folder: &Folder, _: &[ListedFile]| {
+            let mut disks = connected_disks();
+            disks.retain(|disk| !folder.is_on(disk));
+            self.on_disks(folder, &disks)
+        };
+        self.follow_groups(&mut sought, &[Location::Here], &elsewhere)?;
         self.find_singly(&mut sought, &nearby, Area::Nearby, &mut look_alikes)?;
         let not_found = sought.iter().map(|file| {
             let mut paths = look_alikes.get(&file.id).cloned().unwrap_or_default();

@@ -4,7 +4,7 @@
 //! | table of the store | key | value |
 //! |---|---|---|
 //! | `Folders` | the folder's id | its path, a [`StoredFolder`], and its switches |
-//! | `FilesInUse`, `OtherFiles` | the folder's id, and the file's path in it | its [`Row`], and its originals in place |
+//! | `FilesInUse`, `OtherFiles` | the folder's id and the file's path | its [`Row`] and its originals in place |
 //! | `Moves` | the original | the paths of its moves |
 //!
 //! The store may lose any row. The files of a lost folder are passed over, and are found again as new ones.

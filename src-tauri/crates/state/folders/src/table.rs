@@ -60,7 +60,7 @@ pub(crate) struct FolderRow {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Sighting {
     pub(crate) location: Location,
-    /// When the folder was last found. The list on disk has this time only to the hour.
+    /// When the folder was last found. The store has this time only to the hour.
     pub(crate) seen_ms: i64,
     /// Whether another connected disk with the same id has the folder, or has had it.
     pub(crate) has_clone: bool,

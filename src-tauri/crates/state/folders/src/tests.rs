@@ -7,7 +7,7 @@ use tempfile::TempDir;
 
 use super::*;
 
-/// A library's list with the files `a.jpg` and `b.jpg`, which have the same length, in `home/photos`.
+/// A library's table with the files `a.jpg` and `b.jpg`, which have the same length, in `home/photos`.
 struct Setup {
     dir: TempDir,
     list: Folders,

@@ -5,7 +5,6 @@
 //! file adds its details, or its album, to photos that are already there. `late_json.rs` reads the files.
 
 use std::path::Path;
-use std::sync::Arc;
 
 use crate::late_json::{self, DescribedPhoto, LateJson};
 use crate::sidecar_finder::{DescribingFiles, is_in_takeout};
@@ -88,29 +87,23 @@ impl Pipeline {
         photos.map(|photo| (photo, described.clone())).collect()
     }
 
-    /// The title of the album of a photo's folder, if an earlier import has stored the JSON about that album.
-    pub(super) fn earlier_album(&self, photo: &Path, folder: &str) -> Option<Arc<str>> {
-        let is_json = photo
-            .extension()
-            .is_some_and(|end| end.eq_ignore_ascii_case("json"));
-        let earlier = self.earlier.as_ref();
-        let earlier = earlier.filter(|_| !is_json && photo.parent().is_some_and(is_in_takeout))?;
-        late_json::album_title(&self.originals.path(&earlier.album_json(folder)?)).map(Into::into)
-    }
-
-    /// If an earlier import has stored the JSON about this photo of a Takeout, makes that file the photo's sidecar.
-    pub(super) fn add_earlier_json(
+    /// Gives a file in a Takeout the JSON files that earlier imports have stored, where it has none beside it.
+    pub(super) fn add_earlier_parts(
         &self,
-        photo: &Path,
+        file: &Path,
         folder: &str,
         describing_files: &mut DescribingFiles,
     ) {
-        let find = || {
-            let earlier = self.earlier.as_ref();
-            let earlier = earlier.filter(|_| photo.parent().is_some_and(is_in_takeout))?;
-            earlier.json(folder, &names::escaped(photo.file_name()?))
+        let Some(earlier) = &self.earlier else { return };
+        if describing_files.album.is_none() && !crate::paths::has_extension(file, "json") {
+            let json = earlier.album_json(folder);
+            let title = json.and_then(|id| late_json::album_title(&self.originals.path(&id)));
+            describing_files.album = title.map(Into::into);
+        }
+        let name = file.file_name().filter(|_| describing_files.json.is_none());
+        let Some(json) = name.and_then(|name| earlier.json(folder, &names::escaped(name))) else {
+            return;
         };
-        let Some(json) = find() else { return };
         describing_files.json = Some(self.originals.path(&json.id)).filter(|path| path.is_file());
         // The details in a hidden file must not appear on a visible photo, so the photo is hidden too.
         if json.is_hidden {

@@ -200,12 +200,10 @@ impl Job<'_> {
                     describing_files,
                 } => {
                     let mut describing_files = describing_files.unwrap_or_default();
-                    if describing_files.json.is_none() {
+                    self.enter(&mut directory, &path);
+                    if directory.is_in_takeout {
                         self.pipeline
-                            .add_earlier_json(&path, &folder, &mut describing_files);
-                    }
-                    if describing_files.album.is_none() {
-                        describing_files.album = self.pipeline.earlier_album(&path, &folder);
+                            .add_earlier_parts(&path, &folder, &mut describing_files);
                     }
                     let file =
                         FileToImport::new(&path, display_path(&path), folder, &describing_files);

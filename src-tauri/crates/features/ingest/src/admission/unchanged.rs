@@ -6,7 +6,7 @@
 //!
 //! - The system may not have recorded a write, as on Windows.
 //! - The file is on a camera's card, whose names and lengths repeat.
-//! - The library's copy was written to, or was last compared with the file a month ago. Reading repairs it.
+//! - The library's copy is known to be damaged, was written to, or was last compared with the file a month ago. Reading repairs it.
 
 use std::path::Path;
 
@@ -45,7 +45,14 @@ pub(super) fn original_at(
         Some(now) => last.checked_copy.is_some_and(|it| is_as_checked(it, now)),
         None => in_place,
     };
-    Ok(is_intact.then_some(last.id))
+    // A bit that flips on the disk leaves the copy's times as they are, so only the ledger knows about that damage.
+    let here = ingest.device();
+    let copies = ingest
+        .projection()
+        .view()
+        .recorded_copies(&last.id, &[here])?;
+    let is_recorded_here = !copies.devices.is_empty() || copies.in_place.contains(&here);
+    Ok((is_intact && is_recorded_here).then_some(last.id))
 }
 
 /// The length and times of the library's own copy of an original. It blocks.
@@ -63,13 +70,11 @@ pub(super) fn adds_nothing(
     folder: &str,
 ) -> Result<bool> {
     let here = ingest.device();
-    let is_as_imported = view.photo(id)?.is_some_and(|photo| {
+    Ok(view.photo(id)?.is_some_and(|photo| {
         photo.added_by == here
             && !photo.trashed
             && !photo.purged
             && !photo.metadata.is_undrawn
             && is_listed_in(&photo, folder)
-    });
-    let copies = view.copy_locations(&[*id], here)?;
-    Ok(is_as_imported && copies.iter().all(|(_, known)| known.held || known.in_place))
+    }))
 }

@@ -33,7 +33,7 @@ struct Plan {
     /// Files whose photos have other versions in place. The photos leave a folder, and the absent versions are
     /// downloaded.
     other_versions: Vec<ListedFile>,
-    /// Files that nothing depends on. They only leave the list.
+    /// Files that nothing depends on. They only leave the table.
     unneeded: Vec<ListedFile>,
 }
 
@@ -219,8 +219,8 @@ fn is_held(ingest: &Ingest, view: &View, id: &FileHash) -> Result<bool> {
     Ok(ingest.stores().originals.holds(id) && !view.holders(id, &[ingest.device()])?.is_empty())
 }
 
-/// Takes the files on overdue disks off the list, if their originals are in another folder or in the library anyway. So
-/// nobody is asked for a disk that was replaced by a larger one.
+/// Takes the files on overdue disks out of the table, if their originals are in another folder or in the library
+/// anyway. So nobody is asked for a disk that was replaced by a larger one.
 pub(super) fn forget_overdue(ingest: &Ingest, view: &View) -> Result<()> {
     let in_place = &ingest.stores().folders;
     let folders = in_place.statuses();

@@ -1,4 +1,4 @@
-//! Acts on the files in place that `absences.rs` or a person has marked as deleted, overwritten or given up.
+//! Acts on the files in place that `absences.rs` or a person has found to be deleted, overwritten or given up.
 //!
 //! The ledger learns that the files are gone, and their originals are downloaded if the household has a copy. If this
 //! device has a temporary copy, that becomes the library's own.
@@ -16,14 +16,14 @@ use kinfolio_folders::{Decision, ListedFile};
 use super::STEP;
 use crate::{Ingest, deleted_files, temporary_copies};
 
-/// What to do about the files that are marked as deleted.
+/// What to do about the files that count as deleted.
 #[derive(Default)]
 struct Findings {
     /// The originals that the ledger still has as in place on this device.
     gone: Vec<FileHash>,
     /// The originals for the check of suspect copies, which downloads them or records the copy that is here now.
     wanted: Vec<FileHash>,
-    /// The files that can leave the list: this device has a recorded copy now, or another file or version has replaced
+    /// The files that can leave the table: this device has a recorded copy now, or another file or version has replaced
     /// them.
     done: Vec<ListedFile>,
 }
@@ -59,7 +59,7 @@ pub(crate) async fn follow_up(
     for id in wanted {
         ingest.copies().suspects.here(id);
     }
-    // A file leaves the list only after the ledger has it as gone. Otherwise `repair_list` would put it back.
+    // A file leaves the table only after the ledger has it as gone. Otherwise `repair_list` would put it back.
     let in_place = ingest.stores().folders.clone();
     ingest
         .tasks()
@@ -67,7 +67,7 @@ pub(crate) async fn follow_up(
         .await
 }
 
-/// Decides what to do about each file that is marked as deleted. It also moves a needed temporary copy into the
+/// Decides what to do about each file that counts as deleted. It also moves a needed temporary copy into the
 /// library. It blocks.
 fn decide_follow_up(
     ingest: &Ingest,

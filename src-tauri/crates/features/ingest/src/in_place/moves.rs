@@ -1,6 +1,6 @@
 //! Gives photos the new folders and names of their files in place.
 //!
-//! When somebody moves `Inbox/IMG_1.jpg` to `Italy/Rome.jpg`, the list of files in place notes a [`Move`]. This module
+//! When somebody moves `Inbox/IMG_1.jpg` to `Italy/Rome.jpg`, the table notes a [`Move`]. This module
 //! turns the moves into edits, so that the page *Folders* matches the disk. A photo has a first folder and may have
 //! further ones, because it can have files in several folders.
 //!
@@ -29,7 +29,7 @@ const STEP: usize = 4096;
 /// What to do about some moves.
 #[derive(Default)]
 struct MovePlan {
-    /// The moves that can leave the list once `changes` are written.
+    /// The moves that can leave the table once `changes` are written.
     done: Vec<Move>,
     /// The changes for each photo.
     changes: Vec<(FileHash, Vec<FolderChange>)>,
@@ -98,7 +98,7 @@ pub(crate) async fn record(ingest: &Ingest) -> Result<()> {
     Ok(())
 }
 
-/// Decides what each move changes for its photo. A move that cannot be decided yet is left out, and stays on the list.
+/// Decides what each move changes for its photo. A move that cannot be decided yet is left out, and stays in the table.
 /// For a displaced file, this also saves which original was at the path, so that the import finds it. It blocks.
 fn plan_moves(ingest: &Ingest, view: &View, moves: Vec<Move>) -> Result<MovePlan> {
     let in_place = &ingest.stores().folders;

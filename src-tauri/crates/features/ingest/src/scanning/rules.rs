@@ -72,8 +72,12 @@ impl Rules for ImportRules<'_> {
 
     // If the catalogue fails here, the file is imported, which reports the error.
     fn added_ms(&self, id: &FileHash) -> Option<i64> {
-        let photo = self.0.projection().view().photo(id).ok()??;
-        Some(photo.added_ms.unwrap_or(i64::MIN))
+        let view = self.0.projection().view();
+        let photo = view.photo(id).ok()??;
+        let copies = view.copies_in_household(id).ok()?;
+        let is_nowhere = copies.devices.is_empty() && copies.in_place.is_empty();
+        let is_lost = is_nowhere && !photo.purged && !copies.is_needless();
+        (!is_lost).then(|| photo.added_ms.unwrap_or(i64::MIN))
     }
 }
 

@@ -52,7 +52,7 @@ async fn next_stale(stream: &mut Body) -> String {
 }
 
 #[tokio::test]
-async fn a_stream_names_the_status_that_has_changed_since_it_was_read() {
+async fn system_a_stream_names_the_status_that_has_changed_since_it_was_read() {
     let folder = tempfile::tempdir().unwrap();
     let library = open(&folder).await;
     let router = crate::router(&library, Access::Local);
@@ -74,7 +74,7 @@ async fn a_stream_names_the_status_that_has_changed_since_it_was_read() {
 }
 
 #[tokio::test]
-async fn the_window_is_told_without_a_stream() {
+async fn system_the_window_is_told_without_a_stream() {
     let folder = tempfile::tempdir().unwrap();
     let library = open(&folder).await;
     let (window, mut stale) = crate::for_window(&library);

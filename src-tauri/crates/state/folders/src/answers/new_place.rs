@@ -15,8 +15,8 @@ use kinfolio_formats::names::escaped_path;
 use kinfolio_stores::FileInPlace;
 use walkdir::WalkDir;
 
-use super::{AnswerError, Asked};
-use crate::error::{IoContext, Result};
+use super::Asked;
+use crate::error::{AnswerError, IoContext, Result};
 use crate::folder::{Folder, Location};
 use crate::likely::is_searched;
 use crate::table::{Decision, Entry, ListedFile, Record};
@@ -95,7 +95,7 @@ impl Folders {
         })
     }
 
-    /// Creates the planned folder, and marks its files as wanted there. The files that are not available are marked as
+    /// Creates the planned folder, and lists its files as wanted there. The files that are not available count as
     /// deleted. Returns the folder's id.
     pub fn get_back(
         &self,

@@ -63,6 +63,9 @@ pub(super) struct Difference {
     pub(super) due: Instant,
     /// Why the file has to be read, if it has.
     pub(super) unread: Option<Unread>,
+    /// Whether a list about the file has arrived since it was read. No row records that, so the difference lasts until
+    /// the file is read again, however it changes meanwhile.
+    pub(super) has_new_list: bool,
     /// Whether an original is listed at the path, and is not known to be there.
     pub(super) is_of_original: bool,
     /// Why the last attempt to read or import the file has failed.
@@ -77,8 +80,6 @@ pub(super) enum Unread {
     Touched,
     /// One of its sidecars has.
     Sidecar,
-    /// A list about it has arrived.
-    List,
 }
 
 /// One entry of a directory.
@@ -115,17 +116,9 @@ impl Difference {
             since: now,
             due: now + SETTLE_TIME,
             unread: None,
+            has_new_list: false,
             is_of_original: false,
             trouble: None,
-        }
-    }
-
-    /// A file that has not changed, and so need not settle.
-    pub(super) fn described(look: Look, now: Instant) -> Self {
-        Self {
-            due: now,
-            unread: Some(Unread::List),
-            ..Self::new(Some(look), now)
         }
     }
 
@@ -136,13 +129,6 @@ impl Difference {
 }
 
 impl Directory {
-    pub(super) fn add(&mut self, path: &Path, difference: Difference) {
-        let known = self.differences.get(path);
-        if known.is_none_or(|known| known.unread.is_none() && !known.is_of_original) {
-            self.differences.insert(path.to_owned(), difference);
-        }
-    }
-
     /// Counts a path as left out. `named` is the number of those that are named in all directories.
     pub(super) fn leave_out(
         &mut self,
@@ -363,24 +349,22 @@ impl Listing<'_> {
         let mut before = take(&mut self.directory.differences);
         let mut left_out = Vec::new();
         let is_followed = self.directory.is_followed;
-        let mut note = |path: &Path, look: Option<Look>, unread, is_of_original, is_due: bool| {
+        let mut note = |path: &Path,
+                        look: Option<Look>,
+                        unread: Option<Unread>,
+                        is_of_original,
+                        is_due: bool| {
             let known = before.remove(path);
+            let has_new_list = look.is_some() && known.as_ref().is_some_and(|it| it.has_new_list);
+            let unread = unread.or(has_new_list.then_some(Unread::Touched));
             let known = known.filter(|known| {
                 known.look.map(|it| (it.state, it.sidecars))
                     == look.map(|it| (it.state, it.sidecars))
             });
-            // A list is not compared with a row, so only the scanner knows that the file has to be read for it.
-            let is_for_list = known
-                .as_ref()
-                .is_some_and(|it| it.unread == Some(Unread::List));
-            let unread = if is_for_list {
-                Some(Unread::List)
-            } else {
-                unread
-            };
             if unread.is_some() || is_of_original || is_due {
                 let difference = Difference {
                     unread,
+                    has_new_list,
                     is_of_original,
                     ..known.unwrap_or_else(|| Difference::new(look, now))
                 };

@@ -30,7 +30,7 @@ const BATCH: usize = 500;
 enum Recognition {
     /// It has this original, and nothing about the file is new.
     Known(FileHash),
-    /// It has the file, but not what its sidecars or a list say now.
+    /// It has the file, but not what its sidecars say now.
     Described,
     /// It has the file from another path.
     Moved,
@@ -158,6 +158,7 @@ impl Scanner {
                 } else {
                     Unread::Touched
                 }),
+                has_new_list: difference.has_new_list,
                 is_of_original: difference.is_of_original,
                 ..Difference::new(Some(Look { state, ..look }), run.now)
             };
@@ -165,6 +166,7 @@ impl Scanner {
         }
         let age = run.now - difference.since;
         let is_unhashed = is_hashing && difference.is_of_original;
+        let has_new_list = difference.has_new_list;
         let mut found = Found {
             path,
             is_photo: true,
@@ -172,6 +174,7 @@ impl Scanner {
             look,
         };
         let change = match self.recognise(run, &found, unread)? {
+            Recognition::Known(_) if has_new_list => Change::Described,
             Recognition::Known(id) => return self.note_known(run, &found, id).map(|()| None),
             Recognition::Later => return Ok(None),
             Recognition::Described => Change::Described,
@@ -179,9 +182,9 @@ impl Scanner {
             Recognition::Unknown if is_unhashed => return Ok(None),
             // Only an overwritten original is imported from such a folder, and `originals.rs` yields that.
             Recognition::Unknown if !self.is_following => {
-                self.difference(&found.inside)
-                    .into_iter()
-                    .for_each(|it| it.unread = None);
+                if let Some(difference) = self.difference(&found.inside) {
+                    (difference.unread, difference.has_new_list) = (None, false);
+                }
                 return Ok(None);
             }
             Recognition::Unknown if unread == Unread::New => Change::New,
@@ -213,9 +216,6 @@ impl Scanner {
             sidecars,
             sidecars_ms,
         } = found.look;
-        if unread == Unread::List {
-            return Ok(Recognition::Described);
-        }
         let key = key_of(&found.path);
         let table = folders.whole_table()?;
         let own = table.rows.get(&(self.id, found.inside.clone()));

@@ -13,13 +13,15 @@ use super::Job;
 use super::file::FileToImport;
 use crate::export_parts::list_state_on_disk;
 use crate::pipeline::{Candidate, Outcome};
+use crate::sidecar_finder::is_in_takeout;
 
-/// The directory of a worker's last file.
+/// The directory of a worker's last file, with what holds for all files in it.
 #[derive(Default)]
 pub(super) struct Directory {
     path: PathBuf,
     /// Its canonical path.
     real: Option<PathBuf>,
+    pub(super) is_in_takeout: bool,
     /// Whether no list can say that its photos are hidden. `None` until that is needed.
     has_no_list: Option<bool>,
     /// The number of its unchanged files that are not reported yet.
@@ -27,6 +29,20 @@ pub(super) struct Directory {
 }
 
 impl Job<'_> {
+    /// Makes `directory` that of this file.
+    pub(super) fn enter(&self, directory: &mut Directory, file: &Path) {
+        let parent = file.parent().unwrap_or(Path::new(""));
+        if directory.path.as_os_str() != parent.as_os_str() {
+            self.report_unchanged(directory);
+            *directory = Directory {
+                path: parent.to_owned(),
+                real: parent.canonicalize().ok(),
+                is_in_takeout: is_in_takeout(parent),
+                ..Directory::default()
+            };
+        }
+    }
+
     /// Reports a file without reading it, if it is unchanged. Returns whether it is.
     pub(super) fn pass_over_unchanged(
         &self,
@@ -37,19 +53,10 @@ impl Job<'_> {
         let Some((found, name)) = file.found.as_ref().zip(file.path.file_name()) else {
             return false;
         };
-        // A person who names a single file may want it to repair the library's copy. And a JSON file may describe photos
-        // that have come since.
+        // A person who names a single file may want it to repair the library's copy. And a JSON file may describe
+        // photos that have come since.
         if self.given.contains(&file.path) || crate::paths::has_extension(&file.path, "json") {
             return false;
-        }
-        let parent = file.path.parent().unwrap_or(Path::new(""));
-        if directory.path.as_os_str() != parent.as_os_str() {
-            self.report_unchanged(directory);
-            *directory = Directory {
-                path: parent.to_owned(),
-                real: parent.canonicalize().ok(),
-                ..Directory::default()
-            };
         }
         let duplicates = &self.pipeline.duplicates;
         let state = FileState::of(found);
@@ -57,7 +64,7 @@ impl Job<'_> {
         let Some(id) = real.and_then(|real| duplicates.unchanged(&real, state, in_place)) else {
             return false;
         };
-        let has_no_list = || list_state_on_disk(parent) == ListState::NoList;
+        let has_no_list = || list_state_on_disk(&directory.path) == ListState::NoList;
         if self.pipeline.only_counts_unchanged
             && file.describing_files.is_empty()
             && *directory.has_no_list.get_or_insert_with(has_no_list)
