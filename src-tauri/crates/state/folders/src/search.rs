@@ -10,8 +10,8 @@
 //! 2. Single files are looked for inside the listed folders.
 //! 3. Groups of files from folders that are still there are looked for in the likely places on their own disks.
 //! 4. Groups are looked for at any depth next to their folders.
-//! 5. Groups are looked for on the other disks. These come late, because a disk that the family has replaced still has
-//! a    copy of every file. 6. Single files are looked for at any depth next to their folders.
+//! 5. Groups are looked for on the other disks. These come late, because a replaced disk still has a copy of each file.
+//! 6. Single files are looked for at any depth next to their folders.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::ffi::OsString;
