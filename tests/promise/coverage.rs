@@ -65,7 +65,10 @@ const COVERED: &[(Kind, &str)] = &[
     (Kind::Work(Work::Hide), "hidden archived"),
     (Kind::Work(Work::Cover), "album cover folder search"),
     (Kind::Work(Work::Reorder), "order sequence moved"),
-    (Kind::Arrive(Way::Watched), "WatchedFolder src/scanning.rs"),
+    (
+        Kind::Arrive(Way::Watched),
+        "WatchedFolder watched/scanning.rs",
+    ),
     (Kind::Arrive(Way::Heic), "photo_drawn"),
     (Kind::Arrive(Way::Form), "files/form.rs"),
     (Kind::Arrive(Way::UploadedZip), "routes/archives.rs"),

@@ -29,6 +29,14 @@ fn a_folder_is_found_on_the_last_of_several_disks_with_one_letter() {
     history.play().unwrap_or_else(|failed| panic!("{failed}"));
 }
 
+/// The replaced disk has the same id as its clone, and still has the photos at their old paths.
+#[test]
+fn photos_that_move_deep_into_a_cloned_disk_are_not_found_on_the_replaced_one() {
+    let mut history = History::of(4_587_739_243, STEPS);
+    history.keep(&[10, 11, 12]);
+    history.play().unwrap_or_else(|failed| panic!("{failed}"));
+}
+
 #[test]
 fn visitors_and_tokens_get_only_what_a_person_has_agreed_to() {
     for seed in 0..harness::size(2, 40) {

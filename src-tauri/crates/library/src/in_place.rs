@@ -14,7 +14,7 @@ use kinfolio_core::writing::submit::send;
 use kinfolio_environment::connected_disks;
 use kinfolio_folders::recorded::RecordedFolder;
 use kinfolio_folders::{Asked, Status, common_folder, home_folder};
-use kinfolio_ingest::{record_answer, watched};
+use kinfolio_ingest::watched;
 use kinfolio_node::DeviceId;
 use kinfolio_replication::in_place as copies;
 use parking_lot::Mutex;
@@ -416,7 +416,7 @@ async fn carry_out<T: Send + 'static>(
         .tasks()
         .blocking(move || answer(&core))
         .await?;
-    record_answer(library.ingest()).await?;
+    watched::record_answer(library.ingest()).await?;
     Ok(result)
 }
 

@@ -278,7 +278,9 @@ fn a_late_list_hides_its_photo_even_if_the_file_was_touched_or_its_row_is_lost()
             pc.write("Italy/.picasa.ini", b"[1.png]\r\nhidden=yes\r\n");
             pc.node = Some(pc.home.serve());
             wait();
-            assert_eq!(pc.photos(), "0 2 3 4 5", "{kind:?}");
+            let hidden = pc.home.json(["search", "is:hidden"]);
+            assert_eq!(hidden["total"], 1, "{kind:?}");
+            assert_eq!(hidden["photos"][0]["id"], id_of(1), "{kind:?}");
         }
     }
 }

@@ -184,7 +184,7 @@ fn a_half_written_file_is_damage_only_when_nobody_finishes_it() {
     });
     family.write("a.png", &shot.turned().png()[..4000]);
     assert!(family.damage().is_null());
-    house::close_lids(house::days(1));
+    house::advance(house::days(1));
     family.notice();
     assert_eq!(family.damage()["files"], 1);
     family.write("a.png", &shot.turned().png());

@@ -14,7 +14,7 @@ use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Worker};
 use tokio::sync::watch;
 
-use crate::in_place::folders::publish;
+use crate::watched::publish;
 use crate::{Ingest, damaged_files};
 
 /// Kinfolio stops following a folder that has this many damaged files.

@@ -1,6 +1,6 @@
 //! Keeps the ledger true about the files in place, which people go on editing, moving and deleting.
 //!
-//! `scanning.rs` calls the submodules with what a scan has found:
+//! `watched/scanning.rs` calls the submodules with what a scan has found:
 //!
 //! 1. [`moves`] records the new folders and names of moved files.
 //! 2. [`successors`] finds the files that have replaced others, to import them as new versions of their photos.
@@ -15,7 +15,6 @@
 
 pub(crate) mod absences;
 pub(crate) mod deleted;
-pub(crate) mod folders;
 pub(crate) mod moves;
 pub(crate) mod successors;
 
@@ -74,19 +73,8 @@ impl Worker<Ingest> for RecordingFiles {
     }
 }
 
-/// Brings the watched folders and the ledger up to date after a person has answered "Where is this folder now?". A
-/// short command has no workers that would do that.
-///
-/// # Errors
-/// The table or the ledger cannot be written.
-pub async fn record_answer(ingest: &Ingest) -> Result<()> {
-    folders::publish(ingest).await?;
-    record_present(ingest).await?;
-    deleted::follow_up(ingest, None, HashSet::new()).await
-}
-
 /// Tells the ledger about files that are in place here but not recorded so, such as a deleted file that is back.
-async fn record_present(ingest: &Ingest) -> Result<()> {
+pub(crate) async fn record_present(ingest: &Ingest) -> Result<()> {
     let _alone = ingest.state.recording.lock().await;
     let here = ingest.clone();
     let present = ingest.read(move |view| unrecorded(&here, view)).await?;

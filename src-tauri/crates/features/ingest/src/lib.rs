@@ -40,7 +40,6 @@ mod remark;
 pub mod replacement;
 mod reread;
 mod same_picture;
-mod scanning;
 mod shared_labels;
 mod sidecars;
 mod takeout_parts;
@@ -58,7 +57,6 @@ use kinfolio_core::tasks::worker;
 
 pub use damaged_files::DAMAGED_PICTURES;
 pub use error::IngestError;
-pub use in_place::record_answer;
 pub use origin::{Guest, Origin};
 pub use same_picture::copies_of;
 pub use takeout_parts::with_takeout_jsons;
@@ -100,7 +98,7 @@ impl Ingest {
         watched::prepare(&ingest, is_node);
         if is_node {
             worker::start(&ingest, upload::resumable::Expiring);
-            worker::start(&ingest, in_place::folders::LocatingFolders::default());
+            worker::start(&ingest, watched::LocatingFolders::default());
             worker::start(&ingest, in_place::RecordingFiles);
             worker::start(&ingest, temporary_copies::KeepingCopies::default());
             worker::start(&ingest, damaged_folders::WatchingDamage);

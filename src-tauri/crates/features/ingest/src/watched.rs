@@ -7,6 +7,9 @@
 //! The status names the first 1,000 files that are left out or unreadable, and a hidden folder or a trash counts as one
 //! file. The API shows these paths only with the scope `admin`.
 
+mod locating;
+mod scanning;
+
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -22,8 +25,9 @@ use tokio_util::sync::CancellationToken;
 
 use crate::Ingest;
 use crate::file_list::FileList;
-use crate::in_place::folders::{LocatingFolders, publish};
-use crate::scanning::Scanning;
+pub use locating::record_answer;
+pub(crate) use locating::{LocatingFolders, publish};
+use scanning::Scanning;
 
 const FOLDERS_MAX: usize = 100;
 
@@ -179,7 +183,7 @@ pub fn list(ingest: &Ingest) -> Vec<(Folder, Option<Status>)> {
 }
 
 /// Changes the status of a folder that is scanned.
-pub(crate) fn change_status(ingest: &Ingest, id: FolderId, change: impl FnOnce(&mut Status)) {
+fn change_status(ingest: &Ingest, id: FolderId, change: impl FnOnce(&mut Status)) {
     if let Some((_, status)) = ingest.state.watched.running.lock().get_mut(&id) {
         change(status);
     }
@@ -248,7 +252,7 @@ async fn replace(ingest: &Ingest, path: PathBuf, with: Option<Folder>) -> Result
 
 /// Starts and stops the workers, so that each folder has one that is watched or in place. It also brings the
 /// [`list_file`] up to date. It blocks.
-pub(crate) fn refresh(ingest: &Ingest) -> Result<()> {
+fn refresh(ingest: &Ingest) -> Result<()> {
     let mut process = ingest.state.watched.process.lock();
     if process.is_scanning {
         start_and_stop_workers(ingest);

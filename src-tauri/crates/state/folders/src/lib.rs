@@ -16,7 +16,7 @@
 //! that it was hashed until the system reports another length or another time. Windows does not report a change that
 //! keeps both. Such a change is noticed when the whole file is read, and by the scrub.
 //!
-//! This crate finds out what has happened to files. `ingest/scanning.rs` decides what that means for the photos.
+//! This crate finds out what has happened to files. `ingest` decides what that means for the photos.
 //!
 //! - `table` and `rows` are the table in memory, and `stored` is the table on disk.
 //! - `scanner` compares a folder with it. `readings` has what imports have made of each file.

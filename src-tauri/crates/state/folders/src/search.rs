@@ -104,9 +104,12 @@ impl Folders {
         self.follow_groups(&mut sought, &[Location::NoFolder], &likely)?;
         let inside = self.candidates(&sought, Area::Inside);
         self.find_singly(&mut sought, &inside, Area::Inside, &mut look_alikes)?;
+        // A disk and its clone have the same id, and only their roots differ.
+        let is_own =
+            |folder: &Folder, disk: &Disk| folder.is_on(disk) && folder.disk.root == disk.root;
         let on_own_disk = |folder: &Folder, _: &[ListedFile]| {
             let mut disks = connected_disks();
-            disks.retain(|disk| folder.is_on(disk));
+            disks.retain(|disk| is_own(folder, disk));
             self.likely_places(folder, &disks)
         };
         self.follow_groups(&mut sought, &[Location::Here], &on_own_disk)?;
@@ -115,7 +118,7 @@ impl Folders {
         self.follow_groups(&mut sought, &[Location::NoFolder, Location::Here], &deeper)?;
         let elsewhere = |folder: &Folder, _: &[ListedFile]| {
             let mut disks = connected_disks();
-            disks.retain(|disk| !folder.is_on(disk));
+            disks.retain(|disk| !is_own(folder, disk));
             self.on_disks(folder, &disks)
         };
         self.follow_groups(&mut sought, &[Location::Here], &elsewhere)?;

@@ -6,7 +6,7 @@
 //!
 //! - The system may not have recorded a write, as on Windows.
 //! - The file is on a camera's card, whose names and lengths repeat.
-//! - The library's copy is known to be damaged, was written to, or was last compared with the file a month ago. Reading repairs it.
+//! - The library's copy is damaged, was written to, or was last compared with the file a month ago. Reading repairs it.
 
 use std::path::Path;
 

@@ -34,7 +34,7 @@ use crate::damaged_files::{self, without_endings};
 use crate::file_list::FileList;
 use crate::import::{self, Job, JobState, Request};
 use crate::in_place::{absences, deleted, moves, successors};
-use crate::{Ingest, messages, unfinished, watched};
+use crate::{Ingest, messages, unfinished};
 use rules::{ImportRules, reason_of};
 
 /// The pause after an import that has failed as a whole, as on a full disk.
@@ -264,7 +264,7 @@ impl Scanning {
         }
         let added = job.added - job.versions;
         if added > 0 {
-            watched::change_status(ingest, self.id, |status| {
+            super::change_status(ingest, self.id, |status| {
                 status.added += added;
                 status.added_ms = Some(now_ms());
             });
@@ -288,7 +288,7 @@ impl Scanning {
             Some(about.with_part("reason", reason.clone()).into())
         });
         let is_missing = !scanner.is_following();
-        watched::change_status(ingest, self.id, |status| {
+        super::change_status(ingest, self.id, |status| {
             if trouble != status.trouble {
                 let trouble = trouble.as_ref().map(|trouble| &trouble.text);
                 tracing::info!(trouble, "the trouble of a folder has changed");

@@ -3,6 +3,7 @@
 //! For example, a folder in place is missing, and the other PCs have to show that. This worker looks only at folders,
 //! so it can run far more often than a scan, which looks at every file.
 
+use std::collections::HashSet;
 use std::time::Duration;
 
 use kinfolio_catalog::Revision;
@@ -11,7 +12,8 @@ use kinfolio_core::tasks::power::Work;
 use kinfolio_core::tasks::worker::{Errors, Next, Worker};
 use tokio::sync::watch;
 
-use crate::{Ingest, folder_records, watched};
+use crate::in_place::{deleted, record_present};
+use crate::{Ingest, folder_records};
 
 /// The pause between two rounds. A round is cheap: it lists the connected disks and looks at a few files of each
 /// folder.
@@ -62,7 +64,18 @@ pub(crate) async fn publish(ingest: &Ingest) -> Result<()> {
     let here = ingest.clone();
     ingest
         .tasks()
-        .blocking(move || watched::refresh(&here))
+        .blocking(move || super::refresh(&here))
         .await?;
     recorded
+}
+
+/// Brings the watched folders and the ledger up to date after a person has answered "Where is this folder now?". A
+/// short command has no workers that would do that.
+///
+/// # Errors
+/// The table or the ledger cannot be written.
+pub async fn record_answer(ingest: &Ingest) -> Result<()> {
+    publish(ingest).await?;
+    record_present(ingest).await?;
+    deleted::follow_up(ingest, None, HashSet::new()).await
 }
