@@ -27,15 +27,22 @@ pub(crate) fn of(status: &LedgerStatus) -> Vec<Risk> {
             AdviceId::Lost.into(),
         ));
     }
+    let files_only_in_place = if only_in_place == in_place {
+        files_in_place
+    } else {
+        0
+    };
     if one_copy > 0 {
+        // The photos in place count too. "4 photos are only on this PC" would tell a parent that the other 5 are safe.
+        let count = one_copy + only_in_place;
         let files = status
             .other_files
             .unwrap_or(0)
             .saturating_sub(files_in_place);
         let sentence = Sentence {
-            count: Some(one_copy),
-            what: subject(one_copy, files, safety.photos),
-            ..whereabouts(status, one_copy)
+            count: Some(count),
+            what: subject(count, files + files_only_in_place, safety.photos),
+            ..whereabouts(status, count)
         };
         risks.push(risk(status, sentence, for_one_copy(status)));
     } else if only_in_place > 1 && only_in_place == safety.photos {
@@ -45,13 +52,8 @@ pub(crate) fn of(status: &LedgerStatus) -> Vec<Risk> {
             for_in_place(status),
         ));
     } else if only_in_place > 0 {
-        let files = if only_in_place == in_place {
-            files_in_place
-        } else {
-            0
-        };
         let sentence = Sentence {
-            what: subject(only_in_place, files, safety.photos),
+            what: subject(only_in_place, files_only_in_place, safety.photos),
             ..SentenceId::OnlyInFolders.counting(only_in_place)
         };
         risks.push(risk(status, sentence, for_in_place(status)));

@@ -397,6 +397,13 @@ fn photos_in_folders_need_a_backup_and_are_not_called_safe() {
 }
 
 #[test]
+fn photos_in_folders_count_beside_the_others_that_have_one_copy() {
+    let in_place = json!({ "in_place": 5, "in_place_backed_up": 0 });
+    let sentence = &summary(&off(), &[counts(9, 4, 0), in_place]).sentences[0];
+    assert_eq!((sentence.id, sentence.count), (OneCopy, Some(9)));
+}
+
+#[test]
 fn documents_are_counted_apart_and_a_whole_library_gets_no_number() {
     let subject = |count, files: u64| {
         let summary = summary(
