@@ -23,8 +23,10 @@ use crate::{Folder, Folders, Imported, key_of};
 /// laptop that went to sleep in the middle of a transfer is usually back within a day.
 pub(super) const ABANDONED_TIME: Duration = Duration::from_hours(24);
 
-/// The most files that one scan yields.
+/// The most files that one scan yields, unless that is less than one in [`SCANS_MAX`] of those that wait. Each scan
+/// goes through all of them, so a million files must not take 2,000 scans.
 const BATCH: usize = 500;
+const SCANS_MAX: usize = 20;
 
 /// Whether the library has a file already.
 enum Recognition {
@@ -75,14 +77,18 @@ impl Scanner {
             .clone()
             .map(|(path, it)| (path.as_path(), is_arriving(it)));
         let waiting = rules.waiting_directories(&mut files);
+        let batch = BATCH.max(self.waiting() / SCANS_MAX);
         let waits = |path: &Path| path.parent().is_some_and(|it| waiting.contains(it));
         let due =
             unread.filter(|(path, it)| it.due <= now && (!waits(path) || rules.is_list(path)));
         // Most of these turn out to be known if a folder has moved, so a scan looks at more than it may yield.
-        let due = Vec::from_iter(due.map(|(path, _)| path.clone()).take(100 * BATCH));
+        let due = Vec::from_iter(
+            due.map(|(path, _)| path.clone())
+                .take(batch.max(100 * BATCH)),
+        );
         let before = changes.len();
         for path in due {
-            if changes.len() - before == BATCH || folders.stop.is_cancelled() {
+            if changes.len() - before == batch || folders.stop.is_cancelled() {
                 break;
             }
             changes.extend(self.settle_file(&mut run, path)?);
