@@ -318,6 +318,15 @@ fn a_deleted_watched_folder_is_not_found_in_a_folder_that_only_has_copies() {
 }
 
 #[test]
+fn a_watched_folder_that_gets_a_photo_and_is_renamed_at_once_stays_watched() {
+    let pc = Pc::new(KINDS[0]);
+    pc.write("Spain/6.png", &picture(6));
+    fs::rename(&pc.folder, pc.folder.with_file_name("Family")).unwrap();
+    wait();
+    assert_eq!(pc.photos(), "0 1 2 3 4 5 6");
+}
+
+#[test]
 fn no_earlier_path_stays_watched_after_a_folder_that_has_moved_twice_is_unwatched() {
     let mut pc = Pc::new(KINDS[0]);
     let first = pc.folder.clone();

@@ -6,7 +6,7 @@
 use std::path::{Path, PathBuf};
 
 use kinfolio_catalog::{FolderId, Following};
-use kinfolio_common::platform::Disk;
+use kinfolio_common::platform::{Disk, file_id_at};
 use kinfolio_environment::{connected_disks, now_ms};
 
 use crate::error::Result;
@@ -79,14 +79,16 @@ impl Folders {
     /// Whether a watched folder is at its path. If it is, its disk is noted, so that it is found under another letter.
     pub(crate) fn locate_watched(&self, folder: &Folder) -> Result<Location> {
         let path = folder.path.clone();
-        let look = move || path.is_dir();
-        match self.shares.ask(&folder.disk, look) {
+        let look = move || path.is_dir().then(|| inode_at(&path));
+        let inode = match self.shares.ask(&folder.disk, look) {
             None => return Ok(Location::Hanging),
-            Some(false) => return Ok(Location::NoDisk),
-            Some(true) => {}
-        }
-        if folder.has_successor {
-            self.change_folder(folder.id, |folder| folder.has_successor = false)?;
+            Some(None) => return Ok(Location::NoDisk),
+            Some(Some(inode)) => inode,
+        };
+        if folder.has_successor || folder.inode != inode {
+            self.change_folder(folder.id, |folder| {
+                (folder.has_successor, folder.inode) = (false, inode);
+            })?;
         }
         if folder.disk == Disk::default() || now_ms().abs_diff(folder.seen_ms) >= SEEN_AGE_MS {
             let now = self.folder_at(&folder.path);
@@ -207,12 +209,26 @@ impl Folders {
         found: &Match,
         connected: &[Disk],
     ) -> bool {
-        let is_renamed = folder.is_on(&found.disk) && found.found > 1;
+        if 10 * found.found < 9 * files.len() {
+            return false;
+        }
+        let is_on_own_disk = folder.is_on(&found.disk);
+        // The very same directory may have got new photos just before it was renamed.
+        let path = found.path.clone();
+        let inode = self
+            .shares
+            .ask(&found.disk, move || inode_at(&path))
+            .flatten();
+        if is_on_own_disk
+            && inode.is_some()
+            && inode == folder.inode
+            && found.skipped.as_os_str().is_empty()
+        {
+            return true;
+        }
         // What the PC has of a stick that is unplugged is a copy, and not the stick's new place.
         let is_copy = !self.is_disk_here(folder, connected) && self.is_system_disk(&found.disk);
-        let is_nearly_whole = 10 * found.found >= 9 * files.len();
-        (is_renamed || found.has_name_of(folder) && !is_copy)
-            && is_nearly_whole
+        (is_on_own_disk && found.found > 1 || found.has_name_of(folder) && !is_copy)
             && self.likeness(folder, files, found) == Likeness::Same
     }
 
@@ -256,6 +272,10 @@ impl Folders {
             records
         })
     }
+}
+
+fn inode_at(path: &Path) -> Option<u64> {
+    file_id_at(path).ok().map(|id| id.inode)
 }
 
 impl Table {

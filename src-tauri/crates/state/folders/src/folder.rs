@@ -22,6 +22,8 @@ pub struct Folder {
     pub(crate) real: PathBuf,
     /// The folder's disk, with the root at which that was last connected.
     pub disk: Disk,
+    /// The number of a watched folder in its file system, which stays the same when the folder is renamed.
+    pub(crate) inode: Option<u64>,
     /// Whether a person has imported the folder. Otherwise single files were imported from it, or have moved there.
     pub is_imported: bool,
     /// The switch *copy*: whether its files are copied into the library instead of staying in place.

@@ -3,7 +3,7 @@
 //!
 //! | table of the store | key | value |
 //! |---|---|---|
-//! | `Folders` | the folder's id | its path, a [`StoredFolder`], and its switches |
+//! | `Folders` | the folder's id | its path, a [`StoredFolder`], its switches and its inode |
 //! | `FilesInUse`, `OtherFiles` | the folder's id and the file's path | its [`Row`] and its originals in place |
 //! | `Moves` | the original | the paths of its moves |
 //!
@@ -107,6 +107,7 @@ impl StoredFolder {
             is_copied: false,
             following: self.following,
             stopped: None,
+            inode: None,
             seen_ms: self.seen_ms,
             is_given_up: self.is_given_up,
             has_successor: self.has_successor,
@@ -244,14 +245,16 @@ fn encode_folder(folder: &Folder) -> Vec<u8> {
         StoredFolder::of(folder),
         folder.is_copied,
         &folder.stopped,
+        folder.inode,
     ))
 }
 
 /// `None` for a path that this system cannot have. Such a folder stays in the store.
 fn decode_folder(value: &[u8]) -> Option<Folder> {
-    let (path, folder, is_copied, stopped): (_, StoredFolder, _, _) =
+    let (path, folder, is_copied, stopped, inode): (_, StoredFolder, _, _, _) =
         postcard::from_bytes(value).ok()?;
     Some(Folder {
+        inode,
         is_copied,
         stopped,
         ..folder.at(path)?
