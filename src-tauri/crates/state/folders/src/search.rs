@@ -31,7 +31,7 @@ use crate::adding::FileRecorder;
 use crate::error::Result;
 use crate::files::{Instead, Survey};
 use crate::folder::{Folder, Location};
-use crate::likely::{SearchRoot, is_searched};
+use crate::likely::{SearchRoot, common_folder, is_searched};
 use crate::table::{Decision, ListedFile};
 
 /// Most files that are read to find out what one missing file has become.
@@ -114,7 +114,15 @@ impl Folders {
         };
         self.follow_groups(&mut sought, &[Location::Here], &on_own_disk)?;
         let nearby = self.candidates(&sought, Area::Nearby);
-        let deeper = |_: &Folder, files: &[ListedFile]| Vec::from_iter(shared_top(files, &nearby));
+        // Either the whole folder has moved, or only the subfolder that contains all these files.
+        let deeper = |_: &Folder, files: &[ListedFile]| {
+            let skips = [PathBuf::new(), common_folder(files)];
+            Vec::from_iter(
+                skips
+                    .iter()
+                    .filter_map(|skipped| shared_top(files, skipped, &nearby)),
+            )
+        };
         self.follow_groups(&mut sought, &[Location::NoFolder, Location::Here], &deeper)?;
         let elsewhere = |folder: &Folder, _: &[ListedFile]| {
             let mut disks = connected_disks();
@@ -356,8 +364,13 @@ impl Folders {
     }
 }
 
-/// The folder below which the most candidates have the same relative paths that `files` had in their old folder.
-fn shared_top(files: &[ListedFile], candidates: &[Candidate]) -> Option<SearchRoot> {
+/// The folder below which the most candidates have the same relative paths that `files` had in their old folder,
+/// without the prefix `skipped`.
+fn shared_top(
+    files: &[ListedFile],
+    skipped: &Path,
+    candidates: &[Candidate],
+) -> Option<SearchRoot> {
     let by_name = files
         .iter()
         .map(|file| ((file.path.file_name(), file.state().size), file));
@@ -365,8 +378,9 @@ fn shared_top(files: &[ListedFile], candidates: &[Candidate]) -> Option<SearchRo
     let mut counts = BTreeMap::<&Path, (usize, &Disk)>::new();
     for candidate in candidates {
         if let Some(file) = by_name.get(&(candidate.path.file_name(), candidate.state.size))
-            && candidate.path.ends_with(file.inside())
-            && let Some(top) = candidate.path.ancestors().nth(file.inside().iter().count())
+            && let Ok(inside) = file.inside().strip_prefix(skipped)
+            && candidate.path.ends_with(inside)
+            && let Some(top) = candidate.path.ancestors().nth(inside.iter().count())
         {
             counts.entry(top).or_insert((0, &candidate.disk)).0 += 1;
         }
