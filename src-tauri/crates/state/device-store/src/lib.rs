@@ -7,7 +7,7 @@
 //! never see damage: they only miss rows.
 //!
 //! The file is SQLite's, because `kinfolio verify` reads it while another process has the library open. Each call
-//! opens it anew, which takes a tenth of a millisecond. All calls block.
+//! opens it again, which takes a tenth of a millisecond. All calls block.
 
 mod database;
 mod value;

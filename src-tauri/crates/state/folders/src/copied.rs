@@ -45,16 +45,16 @@ impl Folders {
             drop(table);
             return self.list_copied(&new);
         };
-        // A folder that is watched anew gives its albums to all photos in it.
-        let is_anew = listed.following.is_none() && listed.stopped.is_none();
+        // A newly watched folder gives its albums to all photos in it.
+        let is_newly_watched = listed.following.is_none() && listed.stopped.is_none();
         let rows = table.rows.in_folder(listed.id);
-        let rows = rows.filter(|(_, row)| is_anew && row.is_scanned);
+        let rows = rows.filter(|(_, row)| is_newly_watched && row.is_scanned);
         let again = |row: &mut Row| row.is_scanned = false;
         let mut records =
             Vec::from_iter(rows.map(|(place, row)| Record::Row(place, row.key, Box::new(again))));
         records.push(Record::folder(Folder {
             id: listed.id,
-            is_reconstructed: listed.is_reconstructed && !is_anew,
+            is_reconstructed: listed.is_reconstructed && !is_newly_watched,
             ..new
         }));
         drop(table);
